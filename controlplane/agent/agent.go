@@ -59,6 +59,8 @@ type Config struct {
 	Crashes *crashloop.Guard
 	// Admit returns once State has caught up with the cluster for the first time in this process. It may be nil.
 	Admit func(context.Context) error
+	// Compile returns once the guests that this node needs for a domain are compiled, or the context has ended. It may be nil.
+	Compile func(context.Context, *state.Domain)
 	// Ready is called, again and again, once the leader has installed every domain here. It may be nil.
 	Ready func()
 	// Stuck lists the replicas that store none of this node's writes. It may be nil.

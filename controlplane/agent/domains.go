@@ -63,6 +63,19 @@ func (ds *Domains) Engage(ctx context.Context, barrier pause.Barrier, id pause.I
 	return ds.Host.Engage(ctx, barrier, id, scope, ds.DrainLimit(scope))
 }
 
+// Compile is that of Config. A replica compiles too, so that no failover waits for that.
+func (ds *Domains) Compile(ctx context.Context, committed *state.Domain) {
+	for _, m := range committed.Schedule.Models {
+		processor, is := m.(*model.WASMProcessor)
+		if is && slices.ContainsFunc(scheduler.Entries(committed.Schedule, m.ModelKey()), func(entry *record.ScheduledNode) bool {
+			return entry.Primary == ds.Node() || slices.Contains(entry.Replicas, ds.Node())
+		}) {
+			version := revision.ResourceVersion{Resource: processor.Resource.Resource, Version: processor.Resource.Version}
+			ds.CompileGuest(ctx, committed.Record.Name, version, processor.File)
+		}
+	}
+}
+
 // Forget removes the saved state of steps of a domain that is not installed.
 func (ds *Domains) Forget(domain string, steps []model.Key) error {
 	identities := make([]revision.Identity, len(steps))

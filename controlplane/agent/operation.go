@@ -3,6 +3,7 @@ package agent
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -10,6 +11,8 @@ import (
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/message"
+	"nervix/generated/model"
+	"nervix/generated/record"
 	"nervix/runtime/pause"
 )
 
@@ -90,6 +93,7 @@ func (a *Agent) perform(ctx context.Context, o *operation) (widened bool, err er
 	if request.Duty == message.DutyEngage {
 		p := request.Pause
 		scope := pause.Scope{Domain: request.Domain, Whole: p.Whole, Relays: p.Relays, Entities: p.Entities, Forced: p.Forced, Limit: time.Duration(p.Limit)}
+		scope.Reset, scope.Branch = p.Reset, p.Branch
 		if p.Handoff {
 			scope.Purpose = pause.Handoff
 		}
@@ -121,12 +125,48 @@ func (a *Agent) agree(ctx context.Context, o *operation) (_ *state.View, agreed 
 	if o.former != nil && a.config.Runtime.Release(ctx, *o.former) != nil {
 		return nil, false
 	}
+	if o.request.Duty == message.DutyPrepare {
+		a.compile(ctx, o)
+	}
 	view := a.config.State.View()
 	differs := o.request.Duty == message.DutyPrepare && Revision(view, o.request.Domain) != o.request.Base
 	// The wait names no phase: a node that restarts during a drain comes here while the others are further on.
 	anyDiffers, released := o.wait(ctx, "", differs)
 	return view, released && !differs && !anyDiffers
 }
+
+// compile waits for the guests of a domain while nothing has changed here yet, so that it can give way to a later revision
+// or a shutdown. A domain that is down may have crashed the process in just that.
+func (a *Agent) compile(ctx context.Context, o *operation) {
+	name := o.request.Domain
+	view, changed := a.config.State.Watch()
+	d, dropped := view.Domain(name)
+	if a.config.Compile == nil || dropped != nil || !d.Running() || !slices.ContainsFunc(d.Record.Nodes, isGuest) {
+		return
+	}
+	limit, cancel := context.WithCancel(ctx)
+	defer cancel()
+	a.tasks.Go(func() {
+		defer cancel()
+		_ = a.guarded(ctx, name, false, func() error { // the preparation reports what fails
+			a.config.Compile(limit, d)
+			return nil
+		})
+	})
+	o.update(func() { o.status.Compiling = true })
+	defer o.update(func() { o.status.Compiling = false })
+	for ; Revision(view, name) == o.request.Base; view, changed = a.config.State.Watch() {
+		select {
+		case <-changed:
+		case <-o.detached:
+			return
+		case <-limit.Done():
+			return
+		}
+	}
+}
+
+func isGuest(n record.ScheduledNode) bool { return n.Key.Kind == model.KindWasmProcessor }
 
 // catchUp reports whether this node has applied an index before the context ended.
 func (a *Agent) catchUp(ctx context.Context, index uint64) bool {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"nervix/controlplane/access"
+	"nervix/controlplane/registry"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
@@ -27,10 +28,10 @@ func (c commit) domain(e *record.Execution) (string, error) {
 
 // freeze admits a COMMIT. A refusal leaves the transaction OPEN; an empty transaction commits at once. After a wait
 // for another domain it stores nothing, and is called again.
-func (c commit) freeze(ctx context.Context, e *record.Execution, domain string) error {
+func (c commit) freeze(ctx context.Context, e *record.Execution, domain string, unlocked registry.Runner) error {
 	var current *record.Preview
 	for range planAttempts(c.View()) {
-		in := c.inputsOf(e.Owner, false)
+		in := c.inputsToFreeze(e, unlocked)
 		t, err := in.View.Owned(e.Transaction, e.Owner)
 		if err != nil {
 			return err
@@ -51,6 +52,9 @@ func (c commit) freeze(ctx context.Context, e *record.Execution, domain string) 
 			}
 		}
 		plan, err := transaction.Compute(in, domain, in.View.Statements(e.Transaction))
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
 		if err != nil {
 			return c.refuse(ctx, e, current, new(failure.PreviewIncomplete{}).WithCause(err))
 		}

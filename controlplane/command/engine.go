@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"nervix/controlplane/agent/crashloop"
+	"nervix/controlplane/registry"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/model"
@@ -20,7 +21,7 @@ type origin interface {
 	// domain returns the domain that the execution changes.
 	domain(e *record.Execution) (string, error)
 	// freeze stores the plan of an execution, or its terminal result when there is nothing to run.
-	freeze(ctx context.Context, e *record.Execution, domain string) error
+	freeze(ctx context.Context, e *record.Execution, domain string, unlocked registry.Runner) error
 	// outcome returns the result that the execution has if it ends with the step.
 	outcome(e *record.Execution, step *record.Step, cause error) record.Outcome
 }
@@ -36,7 +37,13 @@ func (s *Service) runPlan(ctx context.Context, e *record.Execution, o origin, re
 	if err != nil {
 		return err
 	}
-	defer lock.Release()
+	defer func() { lock.Release() }()
+	// No change waits for the compilation of a guest. One that comes in between makes the plan stale.
+	unlocked := func(slow func(context.Context)) {
+		lock.Release()
+		slow(ctx)
+		lock, _ = s.lock(ctx, e, domain, true) // nil once the context has ended
+	}
 	if isOwnMove(e) {
 		lock.Moving()
 	}
@@ -45,7 +52,7 @@ func (s *Service) runPlan(ctx context.Context, e *record.Execution, o origin, re
 			if next := s.View().NextStep(e); next != nil {
 				err = (&stepRun{service: s, domain: domain, lock: lock, step: next, deadline: e.Deadline}).run(ctx, e, o)
 			} else if err = s.fatal(e); err == nil {
-				err = o.freeze(ctx, e, domain)
+				err = cmp.Or(o.freeze(ctx, e, domain, unlocked), ctx.Err())
 			}
 		}
 		return err
@@ -57,6 +64,9 @@ func (s *Service) lock(ctx context.Context, e *record.Execution, domain string, 
 	if _, creates := e.Statement.(*statement.CreateDomain); creates {
 		// It alters nothing that exists, so that it must neither refuse an alteration nor be refused.
 		return new(Locks).Try(domain)
+	}
+	if !resumed && !isOwnMove(e) {
+		s.rollout().YieldCompilation(domain)
 	}
 	if s.rollout().ComingUp(domain) {
 		return s.lockComingUp(ctx, e, domain, resumed)

@@ -117,7 +117,7 @@ CREATE JUNCTION j FROM r UNBRANCHED TO z INHERIT ALL FLUSH IMMEDIATE ON MESSAGE 
 			e, err := n.service.execution(t.Context(), &r)
 			require.NoError(t, err)
 			require.NoError(t, n.service.settle(t.Context(), &record.Admit{Execution: *e}))
-			require.NoError(t, ordinary{n.service}.freeze(t.Context(), e, "d"))
+			require.NoError(t, ordinary{n.service}.freeze(t.Context(), e, "d", nil))
 			for _, text := range split(t, c.between) {
 				n.must("2", "d", text)
 			}

@@ -139,6 +139,7 @@ type fakeCluster struct {
 	distribute func(context.Context, *record.ResourceVersion) error
 	silent     func() bool
 	upgraded   func() bool
+	compile    func(context.Context, *state.Domain)
 	// others are further live nodes, for which the agent of this one answers.
 	others []string
 }
@@ -213,7 +214,7 @@ func openNode(t testing.TB, fs vfs.FS, change func(*Config)) *node {
 	if change != nil {
 		change(&config)
 	}
-	n.agent = agent.New(agent.Config{State: machine, Runtime: cluster.runtime, Crashes: config.Crashes})
+	n.agent = agent.New(agent.Config{State: machine, Runtime: cluster.runtime, Compile: cluster.compile, Crashes: config.Crashes})
 	cluster.Local = n.agent
 	n.service = New(config)
 	require.NoError(t, n.service.Recover(t.Context()))

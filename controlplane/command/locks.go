@@ -112,8 +112,11 @@ func (k *Lock) Moving() {
 	k.moving = true
 }
 
-// Release gives the lock back. It is called once.
+// Release gives the lock back. It is called once; the lock may be nil.
 func (k *Lock) Release() {
+	if k == nil {
+		return
+	}
 	k.locks.mu.Lock()
 	defer k.locks.mu.Unlock()
 	delete(k.locks.held, k.domain)

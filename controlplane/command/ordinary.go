@@ -3,6 +3,7 @@ package command
 import (
 	"context"
 
+	"nervix/controlplane/registry"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
@@ -23,7 +24,7 @@ func (ordinary) domain(e *record.Execution) (string, error) {
 	return e.Domain, nil
 }
 
-func (o ordinary) freeze(ctx context.Context, e *record.Execution, domain string) (err error) {
+func (o ordinary) freeze(ctx context.Context, e *record.Execution, domain string, unlocked registry.Runner) (err error) {
 	if err := o.permitted(o.View(), e); err != nil && e.Planned == nil {
 		return err
 	}
@@ -42,7 +43,7 @@ func (o ordinary) freeze(ctx context.Context, e *record.Execution, domain string
 			return o.finish(ctx, e, c.Outcome)
 		}
 	default:
-		plan, err := transaction.Compute(o.inputsOf(e.Owner, false), domain, []statement.Statement{e.Statement})
+		plan, err := transaction.Compute(o.inputsToFreeze(e, unlocked), domain, []statement.Statement{e.Statement})
 		if err != nil {
 			return o.explainRunning(domain, err)
 		}

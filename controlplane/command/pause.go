@@ -41,6 +41,9 @@ func (r *stepRun) engage(ctx context.Context, d *state.Domain) error {
 	r.lock.Pause(level == model.LevelDomainPause)
 	change.Forced = impact.Forced
 	scope, began := change.Pause(r.domain), time.Now()
+	if impact.Kind == record.StepKindReset {
+		scope.Reset, scope.Branch = transaction.ResetOf(r.step)
+	}
 	if len(impact.Moved) > 0 && s.View().Replicates() {
 		scope.Purpose = pause.Handoff
 	}

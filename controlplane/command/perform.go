@@ -7,6 +7,7 @@ import (
 
 	"nervix/controlplane/access"
 	"nervix/controlplane/agent/crashloop"
+	"nervix/controlplane/registry"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
@@ -31,8 +32,25 @@ func (s *Service) inputs(provisional bool) transaction.Inputs {
 	members.StateMoves = view.Replicates()
 	return transaction.Inputs{
 		View: view, Members: members, DeriveQuiesce: s.config.DeriveQuiesce, PlainOnly: s.config.PlainOnly,
-		ContentCheck: s.config.ContentCheck, Provisional: provisional,
+		ContentCheck: s.contentCheck(s.inTenure), Provisional: provisional,
 	}
+}
+
+func (s *Service) contentCheck(run registry.Runner) registry.ContentCheck {
+	if check, is := s.config.ContentCheck.(registry.SlowCheck); is {
+		return check.Through(run)
+	}
+	return s.config.ContentCheck
+}
+
+// inTenure is the registry.Runner of a plan that holds no lock.
+func (s *Service) inTenure(slow func(context.Context)) { slow(s.tenure.Load().ctx) }
+
+// inputsToFreeze is inputsOf for a plan that is made under the lock of its domain.
+func (s *Service) inputsToFreeze(e *record.Execution, unlocked registry.Runner) transaction.Inputs {
+	in := s.inputsOf(e.Owner, false)
+	in.ContentCheck = s.contentCheck(unlocked)
+	return in
 }
 
 // inputsOf is inputs for a plan that a user asks for.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nervix/controlplane/handoff"
+	"nervix/controlplane/registry"
 	"nervix/controlplane/scheduler"
 	"nervix/generated/failure"
 	"nervix/generated/record"
@@ -24,7 +25,7 @@ type relocation struct{ ordinary }
 // isOwnMove reports whether the leader has admitted an execution, as one move of a drain, a rebalancing or a shutdown.
 func isOwnMove(e *record.Execution) bool { return e.Owner == "" }
 
-func (o relocation) freeze(ctx context.Context, e *record.Execution, domain string) error {
+func (o relocation) freeze(ctx context.Context, e *record.Execution, domain string, _ registry.Runner) error {
 	switch {
 	case e.Attempt > attempts:
 		return &failure.InputsChanging{Attempts: attempts}
@@ -71,7 +72,7 @@ func (r *stepRun) revalidate(ctx context.Context) error {
 	}
 	s.rollout().FailOver(ctx, r.domain)
 	c, relocates := r.step.Effect.(*record.Relocation)
-	if !relocates || r.outdated() {
+	if !relocates || len(r.step.Impact.Moved) == 0 || r.outdated() {
 		return nil
 	}
 	to := scheduler.Find(&record.DomainSchedule{Nodes: c.Nodes}, r.step.Impact.Moved[0]).Primary

@@ -8,6 +8,7 @@ import (
 
 	"nervix/controlplane/planner"
 	"nervix/generated/model"
+	"nervix/runtime/columnar"
 	"nervix/runtime/node"
 	"nervix/runtime/node/wasm"
 )
@@ -71,6 +72,8 @@ func guestStateOf(shown *node.GuestInspection) *guestState {
 	for i, b := range shown.Largest {
 		if state.Largest[i] = (branchState{Generation: b.Generation, Bytes: b.Bytes}); b.Digest != [16]byte{} {
 			state.Largest[i].Branch = hex.EncodeToString(b.Digest[:8])
+		} else if b.Masked {
+			state.Largest[i].Branch = columnar.Masked
 		}
 	}
 	return state

@@ -1,6 +1,7 @@
 package registry
 
 import (
+	"context"
 	"errors"
 	"slices"
 
@@ -42,6 +43,15 @@ type ContentCheck interface {
 	// Base is the graph before the batch: what it binds is not held to newer limits.
 	Check(base, graph *Graph, m model.Model, report *violation.Report)
 }
+
+// SlowCheck is a ContentCheck with parts that may take minutes.
+type SlowCheck interface {
+	// Through returns the check that gives those parts to a runner.
+	Through(run Runner) ContentCheck
+}
+
+// Runner calls a slow part of a check, which ends with the context.
+type Runner func(slow func(context.Context))
 
 // Outcome is what a statement of a batch does. Without any mark it creates a model.
 type Outcome struct {

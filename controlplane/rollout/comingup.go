@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nervix/controlplane/agent/crashloop"
+	"nervix/generated/machine"
 )
 
 // headStart is how long a domain comes up alone. Loading one after the other keeps the peak of memory low.
@@ -41,6 +42,41 @@ func (r *Rollout) ComingUp(domain string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.domains[domain] != nil && r.domains[domain].comingUp
+}
+
+// YieldCompilation makes a domain count as coming up if its installation waits for the compilation of a guest. The next
+// change can then overtake it.
+func (r *Rollout) YieldCompilation(domain string) {
+	r.mu.Lock()
+	p := r.domains[domain]
+	r.mu.Unlock()
+	if p == nil {
+		return
+	}
+	r.update(p, func() {
+		if len(p.compiling) > 0 && !p.comingUp && p.state == machine.RolloutStatePreparing {
+			p.comingUp, p.yielded, p.overtaken = true, true, false
+		}
+	})
+}
+
+// noteCompiling records whether the preparation of a domain on a node waits for a compilation.
+func (r *Rollout) noteCompiling(domain, node string, compiling bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if p := r.progress(domain); compiling {
+		p.compiling[node] = true
+	} else {
+		delete(p.compiling, node)
+	}
+}
+
+// overtakesCompilation reports whether a change has stopped waiting for an installation that waits for a compilation.
+func (r *Rollout) overtakesCompilation(domain string) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	p := r.domains[domain]
+	return p != nil && p.comingUp && p.overtaken && len(p.compiling) > 0
 }
 
 // AwaitUp waits until a domain is no longer coming up, or the context ends.

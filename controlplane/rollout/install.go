@@ -55,7 +55,7 @@ func (r *Rollout) install(ctx context.Context, p *progress) {
 		p.advance(machine.RolloutEventEnd)
 		p.widened, p.err, p.finished = widened, err, p.prepared
 		p.planRetry()
-		p.unheard, p.awaited, p.comingUp = p.unheard || p.awaited, false, false
+		p.unheard, p.awaited, p.comingUp, p.yielded = p.unheard || p.awaited, false, false, false
 	})
 }
 

@@ -21,6 +21,9 @@ const releaseTimeout = time.Second
 // restarts, and a drain would give the rows up unless the domain runs there. Run brings the whole installation
 // afterwards, and reports a failure. Restore fails only with the context.
 func (r *Rollout) Restore(ctx context.Context, domain string) error {
+	if r.overtakesCompilation(domain) {
+		return nil
+	}
 	all, err := r.send(ctx, agent.Request{Duty: message.DutyStatus, Domain: domain})
 	if !all.any(message.StageStale) || !all.any(message.StageDone) {
 		return err
@@ -34,7 +37,7 @@ func (r *Rollout) Restore(ctx context.Context, domain string) error {
 func (r *Rollout) Pause(ctx context.Context, id pause.Identity, scope pause.Scope) error {
 	all, err := r.sendInTurn(ctx, agent.Request{Duty: message.DutyEngage, Domain: scope.Domain, Pause: message.Pause{
 		Number: id.Number, Whole: scope.Whole, Relays: scope.Relays, Entities: scope.Entities, Forced: scope.Forced,
-		Handoff: scope.Purpose == pause.Handoff, Limit: int64(scope.Limit),
+		Handoff: scope.Purpose == pause.Handoff, Limit: int64(scope.Limit), Reset: scope.Reset, Branch: scope.Branch,
 	}})
 	if fault := undrained(all); fault != nil {
 		_ = r.Release(ctx, id)

@@ -24,6 +24,10 @@ type progress struct {
 	// comingUp lasts until the first installation of the tenure has ended. due tells that its turn has come, and
 	// overtaken that a repair has stopped waiting for it.
 	comingUp, due, overtaken bool
+	// compiling has the nodes whose preparation waits for the compilation of a guest. yielded tells that the domain counts
+	// as coming up for that reason.
+	compiling map[string]bool
+	yielded   bool
 	// awaited tells that a command wants a result, and unheard that one may still take the last.
 	awaited, unheard bool
 
@@ -77,7 +81,8 @@ func decide(p *progress, f facts) action {
 	case machine.RolloutStatePreparing:
 		// A first installation may hang on a bad definition, which the change repairs. Any installation may be
 		// draining, so a failover, which repairs no definition, waits for it.
-		if p.comingUp && f.changed && !f.moved {
+		// A node that compiles gives that up by itself.
+		if p.comingUp && !p.yielded && f.changed && !f.moved {
 			return interrupt
 		}
 	case machine.RolloutStateActivating:

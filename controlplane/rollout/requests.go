@@ -114,9 +114,18 @@ func commonPhase(waiting []*answer) (phase string) {
 
 // pursue lets a node go on from its last wait, and asks it until the next one, its end, or its loss.
 func (r *Rollout) pursue(ctx context.Context, a *answer, request agent.Request) {
+	compiling := false
+	note := func(now bool) {
+		if now != compiling {
+			compiling = now
+			r.noteCompiling(request.Domain, a.node, now)
+		}
+	}
+	defer note(false)
 	for ctx.Err() == nil {
 		request.Met = a.Meeting
 		status, err := r.ask(ctx, a.node, request)
+		note(status.Compiling)
 		if err == nil && status.Stage != message.StageWorking {
 			a.Status = status
 			if status.Stage != message.StageMeeting || !request.Detach {

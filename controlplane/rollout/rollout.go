@@ -151,7 +151,7 @@ func (r *Rollout) lacks(p *progress) bool {
 // progress returns the record of a domain, a new one if there is none. The caller holds the lock.
 func (r *Rollout) progress(domain string) *progress {
 	if r.domains[domain] == nil {
-		r.domains[domain] = &progress{domain: domain, state: machine.RolloutStateSettled, turn: make(chan struct{}, 1), changed: make(chan struct{})}
+		r.domains[domain] = &progress{compiling: map[string]bool{}, domain: domain, state: machine.RolloutStateSettled, turn: make(chan struct{}, 1), changed: make(chan struct{})}
 	}
 	return r.domains[domain]
 }
@@ -202,7 +202,14 @@ func (r *Rollout) Await(ctx context.Context, domain string) (widened bool, err e
 		asked, p.awaited = p, true
 		return false
 	}
-	if r.patiently(ctx, domain, func(p *progress) bool { return !p.comingUp || ask(p) }) && r.until(ctx, domain, ask) {
+	answered := false
+	if r.patiently(ctx, domain, func(p *progress) bool { return !p.comingUp || ask(p) }) {
+		r.until(ctx, domain, func(p *progress) bool {
+			answered = ask(p)
+			return answered || p.yielded && p.overtaken
+		})
+	}
+	if answered {
 		return widened, err
 	}
 	// The result comes too late, and a later command must not take it. Those that still wait ask again.

@@ -281,7 +281,7 @@ func (s *Server) assemble(password string) (err error) {
 	s.domains.Clients.Connectors = s.program.Checks
 	s.agent = agent.New(agent.Config{
 		State: s.state, Runtime: wrapped[agent.Runtime](hooks.Runtime, s.domains), Crashes: s.crashes,
-		Admit: s.consensus.Admit, Ready: s.setReady, Stuck: c.host.Replicas.Stuck,
+		Admit: s.consensus.Admit, Compile: s.domains.Compile, Ready: s.setReady, Stuck: c.host.Replicas.Stuck,
 	})
 
 	c.commands.Node, c.commands.Log, c.commands.State, c.commands.Cluster = s.settings.NodeID, s.consensus, s.state, s.topology.cluster()

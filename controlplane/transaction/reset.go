@@ -23,7 +23,7 @@ const (
 )
 
 // VisitResetState plans RESET WASM PROCESSOR STATE. The effect adds the reset to the schedule, where the owner of the
-// step finds it. That carries it out between two batches, so nothing pauses.
+// step finds it. Before that the processor alone pauses, to try fresh guests. Its task is the fence, so no gate closes.
 func (s effectStep) VisitResetState(m *statement.ResetState) error {
 	if m.Domain != "" && m.Domain != s.domain.Name {
 		return &failure.TransactionWrongDomain{Domain: s.domain.Name, Place: failure.AtPath("domain")}
@@ -68,7 +68,17 @@ func (s effectStep) VisitResetState(m *statement.ResetState) error {
 		First: s.at, Last: s.at, Kind: record.StepKindReset, Subject: scope + " of " + m.Processor, Change: &quiesce.Result{Purged: []model.Key{key}},
 		Effect: &record.Relocation{Domain: s.domain.Name, Base: s.plan.Base, Nodes: next.Nodes},
 	}
+	if s.domain.Status == record.DomainStatusRunning && s.in.View.Raised() {
+		step.Level, step.Change.Level, step.Change.Scope.Nodes = model.LevelEntityPause, model.LevelEntityPause, []model.Key{key}
+	}
 	s.add(step, record.Outcome{Lines: []string{fmt.Sprintf("reset %s of wasm processor '%s' in domain '%s'%s", scope, m.Processor, s.domain.Name, when)}})
 	s.advance(next, s.schedule.Models)
 	return nil
+}
+
+// ResetOf returns the processor and the branch of a step that resets.
+func ResetOf(step *record.Step) (processor string, branch []byte) {
+	key := step.Impact.Purged[0]
+	resets := scheduler.Entries(&record.DomainSchedule{Nodes: step.Effect.(*record.Relocation).Nodes}, key)[0].Resets
+	return key.Name, resets[len(resets)-1].Branch
 }

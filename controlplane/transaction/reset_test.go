@@ -38,7 +38,7 @@ func TestResetsAreEffectsOnTheSchedule(t *testing.T) {
 	for _, step := range p.Steps {
 		levels = append(levels, fmt.Sprint(step.Level))
 	}
-	require.Equal(t, "DYNAMIC DYNAMIC DYNAMIC DYNAMIC DYNAMIC DOMAIN_PAUSE DYNAMIC", strings.Join(levels, " "))
+	require.Equal(t, "DYNAMIC ENTITY_PAUSE ENTITY_PAUSE ENTITY_PAUSE ENTITY_PAUSE DOMAIN_PAUSE DYNAMIC", strings.Join(levels, " "))
 	require.Equal(t, record.StepKindReset, p.Steps[1].Kind)
 	first, again, all := resets(p.Steps[1]), resets(p.Steps[3]), resets(p.Steps[4])
 	require.Len(t, again, 2, "a reset replaces the earlier one of its branch")

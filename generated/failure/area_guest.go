@@ -619,3 +619,189 @@ func (f *TooManyResets) WithCause(cause error) *TooManyResets {
 	f.cause = cause
 	return f
 }
+
+// GuestCompilationTimeout reports: the compilation of a guest has passed its deadline. If it ends
+// later, its result is kept.
+//
+// Code guest_compilation_timeout, class Limit.
+type GuestCompilationTimeout struct {
+	// Module: its file, resource and version.
+	Module string
+	Limit  string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *GuestCompilationTimeout) Message() string {
+	return "the module " + f.Module + " is not compiled within " + f.Limit
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *GuestCompilationTimeout) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives guest_compilation_timeout.
+func (f *GuestCompilationTimeout) Code() Code {
+	return CodeGuestCompilationTimeout
+}
+
+// Class gives Limit.
+func (f *GuestCompilationTimeout) Class() Class {
+	return ClassLimit
+}
+
+// Hint advises what to do.
+func (f *GuestCompilationTimeout) Hint() string {
+	return "split its largest functions; if the node was only busy, try again later"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *GuestCompilationTimeout) Fields() []Field {
+	return []Field{
+		{"Module", f.Module},
+		{"Limit", f.Limit},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *GuestCompilationTimeout) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *GuestCompilationTimeout) Is(target error) bool {
+	return target == CodeGuestCompilationTimeout || target == ClassLimit
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *GuestCompilationTimeout) WithCause(cause error) *GuestCompilationTimeout {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *GuestCompilationTimeout) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *GuestCompilationTimeout) Locate(place Place) {
+	f.Place = place
+}
+
+// ResetRefused reports: a reset starts fresh guests before it discards anything; the cause tells
+// why that has failed.
+//
+// Code reset_refused, class State.
+type ResetRefused struct {
+	Processor string
+	cause     error
+}
+
+// Message gives the text of the failure itself.
+func (f *ResetRefused) Message() string {
+	return "wasm processor '" + f.Processor + "' keeps its state, because no fresh guest has started"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ResetRefused) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives reset_refused.
+func (f *ResetRefused) Code() Code {
+	return CodeResetRefused
+}
+
+// Class gives State.
+func (f *ResetRefused) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *ResetRefused) Hint() string {
+	return "mend the cause, and reset again"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ResetRefused) Fields() []Field {
+	return []Field{
+		{"Processor", f.Processor},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ResetRefused) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ResetRefused) Is(target error) bool {
+	return target == CodeResetRefused || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ResetRefused) WithCause(cause error) *ResetRefused {
+	f.cause = cause
+	return f
+}
+
+// ResetUnusable reports: after a reset was recorded, its guest did not start, or its state was
+// not written in time.
+//
+// Code reset_unusable, class State.
+type ResetUnusable struct {
+	Processor string
+	cause     error
+}
+
+// Message gives the text of the failure itself.
+func (f *ResetUnusable) Message() string {
+	return "the reset of wasm processor '" + f.Processor + "' is committed, but its new state is not usable yet"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ResetUnusable) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives reset_unusable.
+func (f *ResetUnusable) Code() Code {
+	return CodeResetUnusable
+}
+
+// Class gives State.
+func (f *ResetUnusable) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *ResetUnusable) Hint() string {
+	return "the reset is not taken back; DESCRIBE WASM PROCESSOR shows when it has taken effect"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ResetUnusable) Fields() []Field {
+	return []Field{
+		{"Processor", f.Processor},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ResetUnusable) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ResetUnusable) Is(target error) bool {
+	return target == CodeResetUnusable || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ResetUnusable) WithCause(cause error) *ResetUnusable {
+	f.cause = cause
+	return f
+}

@@ -220,16 +220,19 @@ const (
 	CodeScriptFailed      Code = "script_failed"
 
 	// Area guest.
-	CodeGuestInvalid        Code = "guest_invalid"
-	CodeGuestFuelExhausted  Code = "guest_fuel_exhausted"
-	CodeGuestMemoryExceeded Code = "guest_memory_exceeded"
-	CodeGuestFailed         Code = "guest_failed"
-	CodeGuestOutputInvalid  Code = "guest_output_invalid"
-	CodeGuestStateRejected  Code = "guest_state_rejected"
-	CodeGuestRefusal        Code = "guest_refusal"
-	CodeGuestRetry          Code = "guest_retry"
-	CodeGuestReset          Code = "guest_reset"
-	CodeTooManyResets       Code = "too_many_resets"
+	CodeGuestInvalid            Code = "guest_invalid"
+	CodeGuestFuelExhausted      Code = "guest_fuel_exhausted"
+	CodeGuestMemoryExceeded     Code = "guest_memory_exceeded"
+	CodeGuestFailed             Code = "guest_failed"
+	CodeGuestOutputInvalid      Code = "guest_output_invalid"
+	CodeGuestStateRejected      Code = "guest_state_rejected"
+	CodeGuestRefusal            Code = "guest_refusal"
+	CodeGuestRetry              Code = "guest_retry"
+	CodeGuestReset              Code = "guest_reset"
+	CodeTooManyResets           Code = "too_many_resets"
+	CodeGuestCompilationTimeout Code = "guest_compilation_timeout"
+	CodeResetRefused            Code = "reset_refused"
+	CodeResetUnusable           Code = "reset_unusable"
 
 	// Area handle.
 	CodeNoClientStep       Code = "no_client_step"
@@ -2816,6 +2819,42 @@ func All() []Description {
 			Name:    "TooManyResets",
 			New: func() Failure {
 				return &TooManyResets{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassLimit,
+			Code:    CodeGuestCompilationTimeout,
+			Hint:    "split its largest functions; if the node was only busy, try again later",
+			Meaning: "The compilation of a guest has passed its deadline. If it ends later, its result is kept.",
+			Message: "the module {Module} is not compiled within {Limit}",
+			Name:    "GuestCompilationTimeout",
+			New: func() Failure {
+				return &GuestCompilationTimeout{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassState,
+			Code:    CodeResetRefused,
+			Hint:    "mend the cause, and reset again",
+			Meaning: "A reset starts fresh guests before it discards anything; the cause tells why that has failed.",
+			Message: "wasm processor '{Processor}' keeps its state, because no fresh guest has started",
+			Name:    "ResetRefused",
+			New: func() Failure {
+				return &ResetRefused{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassState,
+			Code:    CodeResetUnusable,
+			Hint:    "the reset is not taken back; DESCRIBE WASM PROCESSOR shows when it has taken effect",
+			Meaning: "After a reset was recorded, its guest did not start, or its state was not written in time.",
+			Message: "the reset of wasm processor '{Processor}' is committed, but its new state is not usable yet",
+			Name:    "ResetUnusable",
+			New: func() Failure {
+				return &ResetUnusable{}
 			},
 		},
 		{

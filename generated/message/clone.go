@@ -501,6 +501,7 @@ func (v *Pause) Clone() *Pause {
 	c.Relays = append(v.Relays[:0:0], v.Relays...)
 	c.Entities = append(v.Entities[:0:0], v.Entities...)
 	c.Forced = append(v.Forced[:0:0], v.Forced...)
+	c.Branch = append(v.Branch[:0:0], v.Branch...)
 	return &c
 }
 

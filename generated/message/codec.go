@@ -773,6 +773,12 @@ func (v *Pause) WireSize() canonical.Size {
 	if v.Limit != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(3, 0))
 	}
+	if v.Reset != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	if len(v.Branch) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
 	return size
 }
 
@@ -815,6 +821,9 @@ func (v *Compliance) WireSize() canonical.Size {
 	size := canonical.SizeOf(3, 2)
 	if v.Phase != "" {
 		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	if v.Compiling {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
 	}
 	return size
 }

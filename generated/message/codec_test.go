@@ -342,7 +342,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Pause", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Pause(), canonical.SizeOf(3, 3), message.PauseToWire, message.PauseFromWire, (*message.Pause).Equal, (*message.Pause).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Pause(), canonical.SizeOf(3, 5), message.PauseToWire, message.PauseFromWire, (*message.Pause).Equal, (*message.Pause).Clone))
 	})
 	t.Run("Order", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Order]{

@@ -475,7 +475,9 @@ func (a *Pause) Equal(b *Pause) bool {
 		equalTextLists(a.Entities, b.Entities) &&
 		equalTextLists(a.Forced, b.Forced) &&
 		a.Handoff == b.Handoff &&
-		a.Limit == b.Limit
+		a.Limit == b.Limit &&
+		a.Reset == b.Reset &&
+		bytes.Equal(a.Branch, b.Branch)
 }
 
 // Equal compares all fields deeply.
@@ -523,7 +525,8 @@ func (a *Compliance) Equal(b *Compliance) bool {
 		bytes.Equal(a.Outcome, b.Outcome) &&
 		a.State == b.State &&
 		equalMessageHandoverLists(a.Handovers, b.Handovers) &&
-		a.Phase == b.Phase
+		a.Phase == b.Phase &&
+		a.Compiling == b.Compiling
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "94092f50e44cf6a4c08efc4459f1a9eccfe994c866531d6fc1993b3599adf55d"
+const Fingerprint = "681aa3fad83418ba7d4d354ab8b7b7d953776d5d614640dd5ef151cec33123ff"

@@ -466,6 +466,10 @@ type Pause struct {
 	Handoff bool
 	// Limit: Nanoseconds that the pause may last; 0 for the time of an alteration.
 	Limit int64
+	// Reset: The WASM processor that must start fresh guests before its reset; empty for none.
+	Reset string
+	// Branch: As in record.Reset.
+	Branch []byte
 }
 
 // Order: A request of the leader. Its repetitions ask how far the node has come.
@@ -532,6 +536,8 @@ type Compliance struct {
 	Handovers []Handover
 	// Phase: The state of machine drain in which it waits.
 	Phase string
+	// Compiling: It waits for the compilation of a guest, and has changed nothing yet.
+	Compiling bool
 }
 
 // Departure: Asks the leader to move the work of the sender, which stops. Its repetitions ask how

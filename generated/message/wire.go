@@ -878,6 +878,8 @@ func PauseToWire(e *canonical.Encoder, v *Pause) {
 	e.TextList("forced", 2, v.Forced)
 	e.Bool(65, v.Handoff)
 	e.Int64(16, v.Limit)
+	e.Text("reset", 3, v.Reset)
+	e.Bytes("branch", 4, v.Branch)
 }
 
 // PauseFromWire reads the wire form of the record.
@@ -889,6 +891,8 @@ func PauseFromWire(d *canonical.Decoder, v *Pause) {
 	v.Forced = d.TextList("forced", 2)
 	v.Handoff = d.Bool(65)
 	v.Limit = d.Int64(16)
+	v.Reset = d.Text("reset", 3)
+	v.Branch = d.Bytes("branch", 4)
 }
 
 // OrderToWire fills the wire form of the record.
@@ -963,6 +967,7 @@ func ComplianceToWire(e *canonical.Encoder, v *Compliance) {
 		}
 	}
 	e.Text("phase", 2, v.Phase)
+	e.Bool(83, v.Compiling)
 }
 
 // ComplianceFromWire reads the wire form of the record.
@@ -982,6 +987,7 @@ func ComplianceFromWire(d *canonical.Decoder, v *Compliance) {
 		}
 	}
 	v.Phase = d.Text("phase", 2)
+	v.Compiling = d.Bool(83)
 }
 
 // DepartureToWire fills the wire form of the record.

@@ -24,7 +24,7 @@ type Key struct {
 	Values []any
 
 	// Digest identifies the branch across incarnations in few bytes: a 128-bit hash of its name and
-	// text.
+	// text. It has no secret, so people must not see that of a Sensitive key.
 	Digest [16]byte
 
 	// Incarnation tells the lives of one key on this node apart; it is never 0.
@@ -47,6 +47,9 @@ func (k *Key) String() string {
 
 // Shown returns what people see as key={…}: the canonical text with sensitive values masked.
 func (k *Key) Shown() string { return cmp.Or(k.masked, k.Text) }
+
+// Sensitive reports whether a field of the key is.
+func (k *Key) Sensitive() bool { return k != nil && k.masked != "" }
 
 // Partition returns the number of its partition among so many. Unbranched rows lie in the first.
 func (k *Key) Partition(count int) int {

@@ -1,20 +1,50 @@
 package execution
 
 import (
-	"slices"
+	"context"
+	"errors"
+	"time"
 
+	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/guest"
 	"nervix/runtime/node"
+	"nervix/runtime/pause"
+	"nervix/runtime/store/content"
 )
 
-// compileGuests compiles the modules of the steps that this node is a replica of, so that no failover waits for that.
-func (h *Host) compileGuests(desired *revision.ExecutionRevision) {
-	for i := range desired.Nodes {
-		step := &desired.Nodes[i]
-		if desired.Mode == revision.BuildModeRunning && step.Identity.Kind == revision.NodeKindWasmProcessor && slices.Contains(step.Placement.Replicas, h.config.Node) {
-			_, _ = h.config.Guests.Load(h.config.Content, desired, step.Plan.(*revision.Processor)) // an owner reports its own failure
+// Node returns the name of this cluster node.
+func (h *Host) Node() string { return h.config.Node }
+
+// CompileGuest waits until a module is compiled, or the context ends. The step that needs it reports a failure.
+func (h *Host) CompileGuest(ctx context.Context, domain string, version revision.ResourceVersion, path string) {
+	_ = h.config.Guests.Compile(ctx, guest.Source{Files: content.Files{Library: h.config.Content, Domain: domain}, Version: version, Path: path})
+}
+
+// tryReset has the partitions of a WASM processor start fresh guests. It changes nothing, and fails with failure.ResetRefused.
+func (d *Domain) tryReset(ctx context.Context, scope pause.Scope) error {
+	until := time.Now().Add(min(resetWait, d.config.GateTimeout/2))
+	for _, found := range d.Snapshot().running(revision.Identity{Kind: revision.NodeKindWasmProcessor, Name: scope.Reset}) {
+		err := found.task.TryReset(ctx, scope.Branch, until)
+		if err != nil && ctx.Err() != nil {
+			err = d.late(false, ctx.Err())
+		}
+		if err != nil {
+			return (&failure.ResetRefused{Processor: scope.Reset}).WithCause(err)
 		}
 	}
+	return nil
+}
+
+// awaitResets fails with failure.ResetUnusable.
+func (h *Host) awaitResets(ctx context.Context, tasks []*node.Task) error {
+	ctx, cancel := context.WithTimeout(ctx, h.config.DrainTimeout)
+	defer cancel()
+	var faults []error
+	for _, task := range tasks {
+		faults = append(faults, task.AwaitResets(ctx))
+	}
+	return errors.Join(faults...)
 }
 
 // InspectGuest returns what a WASM processor shows; nil unless it runs here.

@@ -268,7 +268,6 @@ func (h *Host) prepare(ctx context.Context, barrier pause.Barrier, s *slot, desi
 		return Outcome{}, (&failure.CertificateInstallation{Node: h.config.Node, Domain: desired.Domain}).WithCause(err)
 	}
 	defer s.held.Announce(presented, newLayout(h.config.Peers, presented).runs)()
-	h.compileGuests(presented)
 	outcome, err := h.apply(ctx, barrier, s, desired, delta)
 	if err == nil {
 		install()
@@ -396,8 +395,8 @@ func (h *Host) endHandles(domain string) {
 	}
 }
 
-// Activate lets the sources of a prepared revision deliver and waits for their startup boundary and for the state of
-// the steps. A stopped domain has nothing to activate. The wait lies outside the turn, so that a stop can end it.
+// Activate lets the sources of a prepared revision deliver and waits for their startup boundary, and for the state and
+// the resets of the steps. A stopped domain has nothing to activate. The wait lies outside the turn, so that a stop can end it.
 func (h *Host) Activate(ctx context.Context, domain string) error {
 	var opened []*node.Ingestor
 	var successions func(context.Context)
@@ -420,10 +419,17 @@ func (h *Host) Activate(ctx context.Context, domain string) error {
 		return err
 	}
 	successions(ctx)
-	return h.change(ctx, domain, func(ctx context.Context, s *slot) error {
-		s.current.receive(ctx)
+	var tasks []*node.Task
+	err = h.change(ctx, domain, func(ctx context.Context, s *slot) error {
+		if s.current.receive(ctx); s.current != nil {
+			tasks = s.current.Snapshot().Tasks
+		}
 		return nil
 	})
+	if err != nil {
+		return err
+	}
+	return h.awaitResets(ctx, tasks)
 }
 
 // Close drains and stops every domain for good; the context bounds the drains and the running changes together.

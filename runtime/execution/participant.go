@@ -64,6 +64,8 @@ func (h *Host) pause(ctx context.Context, barrier pause.Barrier, d *Domain, scop
 	defer cancel()
 	d.settle(drain)
 	switch {
+	case scope.Reset != "":
+		return func() {}, d.tryReset(drain, scope)
 	case !scope.Whole:
 		resume, err = d.pause(drain, barrier, scope)
 	case len(scope.Forced) > 0:

@@ -2,12 +2,15 @@ package guest
 
 import (
 	"bytes"
+	"context"
 	"os"
 	"path/filepath"
 	"runtime"
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
@@ -15,6 +18,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/memory"
 	flatbuffers "github.com/google/flatbuffers/go"
 	"github.com/stretchr/testify/require"
+	"github.com/tetratelabs/wazero"
 
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
@@ -23,6 +27,7 @@ import (
 	"nervix/runtime/columnar/arrowipc"
 	"nervix/runtime/guest/meter"
 	"nervix/runtime/guest/wire"
+	"nervix/runtime/store/content"
 )
 
 type folder string
@@ -171,7 +176,39 @@ func TestModuleIsRefusedWithAllThatItLacks(t *testing.T) {
 	require.ErrorContains(t, err, "begins with 1048576 bytes of memory, which is more than MAX MEMORY")
 	p, err := load(t, e, wayward(t), 1, 2<<20)
 	require.NoError(t, err)
-	require.ErrorContains(t, p.Try(), "does not start: the guest 'g.wasm' of resource 'm' version 2 has used up MAX FUEL 1 in nervix_init")
+	require.ErrorContains(t, p.Try(t.Context()), "does not start: the guest 'g.wasm' of resource 'm' version 2 has used up MAX FUEL 1 in nervix_init")
+}
+
+func TestNobodyWaitsForACompilationBeyondItsDeadline(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e, files, ended := NewEngine(Config{}), t.TempDir(), make(chan struct{})
+		var begun atomic.Int32
+		e.compile = func(r *engineRuntime, file []byte) (wazero.CompiledModule, string) {
+			begun.Add(1)
+			<-ended
+			return r.compile(file)
+		}
+		source := func(name byte) Source {
+			require.NoError(t, os.WriteFile(filepath.Join(files, string(name)), append(wayward(t), 0, 2, 1, name), 0o600))
+			return Source{Files: content.Files{Library: folder(files)}, Path: string(name)}
+		}
+		began := time.Now()
+		short, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		require.ErrorIs(t, e.Admit(short, source('a')), context.DeadlineExceeded)
+		require.ErrorIs(t, e.Compile(t.Context(), source('a')), failure.CodeGuestCompilationTimeout)
+		require.Equal(t, compileTime, time.Since(began))
+		for _, name := range []byte("bc") {
+			require.ErrorIs(t, e.Admit(t.Context(), source(name)), failure.CodeGuestCompilationTimeout)
+		}
+		require.EqualValues(t, admissions, begun.Load())
+
+		close(ended)
+		synctest.Wait()
+		require.NoError(t, e.Admit(t.Context(), source('a')))
+		require.EqualValues(t, admissions, begun.Load(), "the late result was kept")
+		require.NoError(t, e.Admit(t.Context(), source('c')))
+	})
 }
 
 // The Arrow library reads what a guest is given, whichever rows of larger arrays those are.

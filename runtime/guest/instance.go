@@ -73,7 +73,7 @@ func (p *Program) start(turn *Turn, key string, id wire.Identifier) (*Instance, 
 	i.memory, i.ctx = linearMemory{instance: i, reserved: reserved}, context.WithValue(context.Background(), instanceKey{}, i)
 	p.engine.count(overhead)
 	i.begin(turn, starting)
-	i.module, err = p.runtime.InstantiateModule(experimental.WithMemoryAllocator(i.ctx, &i.memory), p.module.compiled,
+	i.module, err = p.module.runtime.InstantiateModule(experimental.WithMemoryAllocator(i.ctx, &i.memory), p.module.compiled,
 		wazero.NewModuleConfig().WithName("").WithStartFunctions(initialize))
 	if err = i.explain(err); err == nil {
 		i.fuel = i.module.ExportedGlobal(meter.Fuel).(api.MutableGlobal)

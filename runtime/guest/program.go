@@ -12,7 +12,6 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/guest/meter"
 	"nervix/runtime/guest/wire"
 	"nervix/runtime/store/content"
 )
@@ -27,7 +26,6 @@ type Program struct {
 	Masked bool
 
 	engine       *Engine
-	runtime      *engineRuntime
 	module       *module
 	fuel         int64
 	memory       uint64
@@ -44,16 +42,16 @@ type Program struct {
 
 const pageSize = 64 << 10
 
-// Load compiles the module of a processor. It fails like content.Files.Read, or with failure.GuestInvalid.
+// Load compiles the module of a processor. It fails like Compile.
 func (e *Engine) Load(library content.Library, in *revision.ExecutionRevision, plan *revision.Processor) (*Program, error) {
 	declared := plan.Operation.(*revision.Guest)
-	file, err := content.Files{Library: library, Domain: in.Domain}.ReadUpTo(declared.Content, declared.Path, meter.MaximumSize)
+	source := Source{content.Files{Library: library, Domain: in.Domain}, declared.Content, declared.Path}
+	compiled, err := e.compiled(context.Background(), source, false)
 	if err != nil {
 		return nil, err
 	}
 	p := &Program{
-		Name:   fmt.Sprintf("'%s' of resource '%s' version %d", declared.Path, declared.Content.Resource, declared.Content.Version),
-		engine: e, fuel: int64(min(declared.Fuel, math.MaxInt64/2)), memory: declared.Memory,
+		Name: source.String(), engine: e, module: compiled, fuel: int64(min(declared.Fuel, math.MaxInt64/2)), memory: declared.Memory,
 		init: wire.Init{Domain: in.Domain, Input: schemaOf(in, plan.Inputs[0].Relay)},
 	}
 	for i := range plan.Routes {
@@ -71,12 +69,6 @@ func (e *Engine) Load(library content.Library, in *revision.ExecutionRevision, p
 	_, _ = cryptorand.Read(seed[:]) // it never fails
 	p.random = rand.NewChaCha8(seed)
 
-	if p.runtime, err = e.runtime(); err != nil {
-		return nil, (&failure.Internal{Detail: "the host of guests cannot be made"}).WithCause(err)
-	}
-	if p.module = e.module(p.runtime, file); p.module.refusal != "" {
-		return nil, &failure.GuestInvalid{Module: p.Name, Reason: p.module.refusal}
-	}
 	if first := uint64(p.module.compiled.ExportedMemories()["memory"].Min()) * pageSize; first > p.memory {
 		return nil, &failure.GuestInvalid{Module: p.Name, Reason: fmt.Sprintf("begins with %d bytes of memory, which is more than MAX MEMORY", first)}
 	}
@@ -125,14 +117,15 @@ func (p *Program) Start(turn *Turn, key string) (*Instance, error) {
 // trialTime bounds a Try.
 const trialTime = 10 * time.Second
 
-// Try starts an instance and takes its save, to see that the guest works with the schemas. It fails with failure.GuestInvalid.
-func (p *Program) Try() error {
-	ctx, cancel := context.WithTimeout(context.Background(), trialTime)
+// Try starts an instance and takes its save, to see that the guest works with the schemas. It fails with failure.GuestInvalid,
+// or with the cause of the context.
+func (p *Program) Try(ctx context.Context) error {
+	limit, cancel := context.WithTimeout(ctx, trialTime)
 	defer cancel()
 	masked := p.Masked
 	p.Masked = false // the guest has seen no row
 	defer func() { p.Masked = masked }()
-	turn := &Turn{Now: time.Now().UnixNano(), Halted: func(int64) bool { return ctx.Err() != nil }}
+	turn := &Turn{Now: time.Now().UnixNano(), Halted: func(int64) bool { return limit.Err() != nil }}
 	i, err := p.Start(turn, p.sampleKey)
 	if err == nil {
 		_, err = i.Save(turn)
@@ -142,6 +135,8 @@ func (p *Program) Try() error {
 	case err == nil:
 		return nil
 	case ctx.Err() != nil:
+		return context.Cause(ctx)
+	case limit.Err() != nil:
 		return &failure.GuestInvalid{Module: p.Name, Reason: "does not start within " + trialTime.String()}
 	}
 	return &failure.GuestInvalid{Module: p.Name, Reason: "does not start: " + err.Error()}

@@ -36,6 +36,10 @@ type guestProcessor struct {
 	keySchema *revision.Schema
 	set       *wasm.Set
 	resets    []revision.Reset
+	// asked is the number of the last reset of any plan, and confirmed that of the last one which was seen on disk.
+	// unusable is why a guest has not started after one; AwaitResets takes it.
+	asked, confirmed atomic.Uint64
+	unusable         error
 	// emitted waits for the routes, so that they run once for the rows of many branches.
 	emitted [][]*batch.Batch
 	turn    guest.Turn
@@ -69,6 +73,7 @@ func (b *processorBuilder) VisitGuest(plan *revision.Guest) transform {
 		task: b.task, plan: plan, set: wasm.NewSet(), resets: plan.Resets, rules: wasm.Rules{Input: b.input.Fields},
 		emitted: make([][]*batch.Batch, len(b.plan.Routes)), patience: firstPatience,
 	}
+	g.asked.Store(lastReset(plan.Resets))
 	b.task.needs = needsOf{}.VisitGuest(plan)
 	schemas := b.inputSide()
 	g.keySchema = b.derivedRoutesOf(func(route *revision.Route) program.Schemas {
@@ -115,6 +120,7 @@ func (g *guestProcessor) adopt(next transform) {
 }
 
 func (g *guestProcessor) start() {
+	g.confirmed.Store(g.set.Applied)
 	g.measures.set.Store(g.set)
 	g.showSaves(g.set.SaveBytes())
 }
@@ -207,8 +213,8 @@ func (g *guestProcessor) feed(ctx context.Context, r *rows, selected []int32) {
 	})
 }
 
-// callback runs one with all that belongs to it, and reports whether a stop has cut it short. Input is nil unless it is for rows.
-func (g *guestProcessor) callback(ctx context.Context, b *wasm.Branch, now int64, input *batch.Batch, call func(*guest.Instance, *wasm.Input) ([][]byte, error)) (cut bool) {
+// callback runs one with all that belongs to it, and returns the failure that it has dealt with. Input is nil unless it is for rows.
+func (g *guestProcessor) callback(ctx context.Context, b *wasm.Branch, now int64, input *batch.Batch, call func(*guest.Instance, *wasm.Input) ([][]byte, error)) error {
 	began := time.Now()
 	g.turn = guest.Turn{Now: now, Pending: len(b.Timers), LastHandle: b.LastHandle, Timers: g.turn.Timers[:0], Halted: func(used int64) bool {
 		return ctx.Err() != nil || g.task.in(Ending) && used > max(g.patience, provenFactor*g.proven)
@@ -251,8 +257,11 @@ func (g *guestProcessor) callback(ctx context.Context, b *wasm.Branch, now int64
 	m.seconds.Add(time.Since(began).Seconds())
 	m.fuel.Add(float64(g.turn.Fuel))
 	m.mostFuel.Store(max(m.mostFuel.Load(), g.turn.MostFuel))
-	return errors.Is(err, failure.CodeExecutionStopped)
+	return err
 }
+
+// cutShort reports whether a stop has ended a callback.
+func cutShort(err error) bool { return errors.Is(err, failure.CodeExecutionStopped) }
 
 // borrow gives a branch an instance that has its save.
 func (g *guestProcessor) borrow(ctx context.Context, b *wasm.Branch) (err error) {
@@ -344,12 +353,13 @@ func (g *guestProcessor) tick(ctx context.Context, now int64) (more bool) {
 func (g *guestProcessor) fire(ctx context.Context, b *wasm.Branch, now int64) (cut bool) {
 	timer, generation := g.set.TakeTimer(b), b.Generation
 	g.set.Fed(b)
-	cut = g.callback(ctx, b, now, nil, func(i *guest.Instance, _ *wasm.Input) ([][]byte, error) {
+	err := g.callback(ctx, b, now, nil, func(i *guest.Instance, _ *wasm.Input) ([][]byte, error) {
 		if b.Generation != generation {
 			return nil, nil // it has ended with a rejected save
 		}
 		return i.Timeout(&g.turn, timer.Handle)
 	})
+	cut = cutShort(err)
 	if cut && g.program.Reusable && b.Generation == generation {
 		g.set.AddTimers(b, []guest.Timer{timer})
 		g.set.Update(b)
@@ -371,8 +381,8 @@ func (g *guestProcessor) addTimers(b *wasm.Branch, forRows bool) {
 func (g *guestProcessor) flushBranch(ctx context.Context, b *wasm.Branch, now int64) {
 	// A guest without an instance and a save has nothing.
 	if g.set.Flushed(b) && (b.Instance != nil || len(b.Save) > 0) {
-		cut := g.callback(ctx, b, now, nil, func(i *guest.Instance, _ *wasm.Input) ([][]byte, error) { return i.Flush(&g.turn) })
-		if cut && ctx.Err() != nil {
+		err := g.callback(ctx, b, now, nil, func(i *guest.Instance, _ *wasm.Input) ([][]byte, error) { return i.Flush(&g.turn) })
+		if cutShort(err) && ctx.Err() != nil {
 			g.set.Fed(b) // for the successor
 		}
 	}

@@ -2,83 +2,12 @@ package node
 
 import (
 	"cmp"
-	"context"
-	"time"
 
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/node/wasm"
-	"nervix/runtime/report"
 	"nervix/runtime/store/statename"
 )
-
-// A reset that users ask for stands in the schedule, and the state remembers the number of the last one that it has had.
-// Both the number and the emptied saves go to disk in one write. So whoever owns the step after any crash carries out
-// exactly the resets that its state lacks, before its first row.
-
-func (g *guestProcessor) resetDue() bool {
-	return len(g.resets) > 0 && g.resets[len(g.resets)-1].Number > g.set.Applied
-}
-
-func (g *guestProcessor) applyResets(ctx context.Context) {
-	for i := 0; g.resetDue(); i++ {
-		asked := &g.resets[i]
-		if asked.Number <= g.set.Applied {
-			continue
-		}
-		for _, b := range g.set.All() {
-			if !b.Named(asked.Branch) {
-				continue
-			}
-			// Without an instance the guest may not even load its save, which is a reason for a reset.
-			if b.Instance != nil || g.program.Reusable {
-				g.flushBranch(ctx, b, g.task.clock.Now())
-			}
-			if ctx.Err() != nil {
-				return // the successor flushes, and then resets
-			}
-			g.reset(b, wasm.ByStatement)
-		}
-		g.set.Applied = asked.Number
-		g.noteReset(wasm.ByStatement)
-	}
-}
-
-// reset begins the next generation of a branch. The rows that its guest holds come again.
-func (g *guestProcessor) reset(b *wasm.Branch, cause wasm.Cause) {
-	g.end(b, errInstanceEnded)
-	g.set.Reset(b)
-	g.noteReset(cause)
-}
-
-func (g *guestProcessor) noteReset(cause wasm.Cause) {
-	g.set.NoteReset(wasm.LastReset{At: time.Now().UnixNano(), Cause: cause})
-	g.task.writeAhead.want()
-}
-
-func (g *guestProcessor) tellReset(rejection error) {
-	g.task.report(report.Warning, report.Event{Kind: report.StateLoss, Code: report.CodeOf(rejection), Message: textOf(rejection) + "; the branch begins anew"})
-}
-
-// PrecedeResets lets a WASM processor take the rows that are queued before it adopts a plan with further resets, so that they
-// count for the state that ends. It does nothing for other steps, and gives up with the context.
-func (t *Task) PrecedeResets(ctx context.Context, next *Task) {
-	g, is := transformOf[*guestProcessor](t)
-	successor, isToo := transformOf[*guestProcessor](next)
-	if !is || !isToo || len(successor.resets) == 0 {
-		return
-	}
-	_ = t.Call(ctx, func(own context.Context) { // the reset comes all the same
-		if successor.resets[len(successor.resets)-1].Number <= g.set.Applied {
-			return
-		}
-		for left := t.backlog(); left > 0 && ctx.Err() == nil && t.step(own); left-- {
-		}
-		for i := 0; i < len(t.inputs) && ctx.Err() == nil; i++ {
-			t.processCollected(own, i)
-		}
-	})
-}
 
 func (g *guestProcessor) holds() (int, int64)       { return g.set.Size() }
 func (g *guestProcessor) storesResults() bool       { return g.set.Acknowledged }

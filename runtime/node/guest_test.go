@@ -3,11 +3,14 @@ package node
 import (
 	"context"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/datatype"
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -219,6 +222,61 @@ func TestHaltLeavesAResetAndItsFlushToTheSuccessor(t *testing.T) {
 	d.at(2)
 	require.Empty(t, b.Save)
 	require.EqualValues(t, 1, b.Generation)
+}
+
+// serve runs a call that waits for the goroutine of the task.
+func (d obeying) serve(call func() error) error {
+	answer := make(chan error)
+	go func() { answer <- call() }()
+	d.task.answer(d.t.Context(), <-d.task.requests)
+	return <-answer
+}
+
+func (d obeying) tryReset() error {
+	return d.serve(func() error { return d.task.TryReset(d.t.Context(), nil, time.Now().Add(time.Hour)) })
+}
+
+func TestTrialOfAResetChangesNothing(t *testing.T) {
+	d := driveObedient(t)
+	d.give("a", 0, counts|setsTimer)
+	b := d.guests().Find(d.key("a"))
+	running := b.Instance
+	require.NoError(t, d.tryReset())
+	require.Same(t, running, b.Instance)
+
+	starved := obedient()
+	starved.Operation.(*revision.Guest).Fuel = 1
+	d.succeed(starved)
+	d.task.work.start()
+	require.ErrorIs(t, d.tryReset(), failure.CodeGuestFuelExhausted)
+	require.Equal(t, []any{[]byte{1}, uint64(0), 1}, []any{b.Save, b.Generation, len(b.Timers)})
+
+	starved.Operation.(*revision.Guest).Resets = []revision.Reset{{Number: 1}}
+	d.succeed(starved)
+	d.task.work.start()
+	require.ErrorIs(t, d.serve(func() error { return d.task.AwaitResets(t.Context()) }), failure.CodeResetUnusable)
+}
+
+func TestResetIsCompleteWithARunningGuestAndAConfirmedWrite(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := driveObedient(t)
+		d.give("a", 0, counts)
+		d.env.Saves = true
+		d.succeed(obedient(revision.Reset{Number: 1}))
+		d.task.work.start()
+		done := make(chan error, 1)
+		go func() { done <- d.serve(func() error { return d.task.AwaitResets(t.Context()) }) }()
+		synctest.Wait()
+		changes, err := d.task.Saved().Capture(t.Context(), true)
+		require.NoError(t, err)
+		synctest.Wait()
+		require.Empty(t, done)
+		changes.Settled(nil)
+		require.NoError(t, <-done)
+		shown := d.task.InspectGuest()
+		require.Equal(t, []any{int64(1), uint64(1), 0}, []any{shown.Instances, shown.Largest[0].Generation, shown.Largest[0].Bytes})
+		require.NoError(t, d.task.AwaitResets(t.Context()), "a later installation does not wait for the task")
+	})
 }
 
 // Rows of a branch without state were too large together, and wait for the end of the change in which another is taken over.

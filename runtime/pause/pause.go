@@ -47,6 +47,9 @@ type Scope struct {
 	Forced []string
 	// Limit is how long the pause may last; 0 leaves that to the participant.
 	Limit time.Duration
+	// Reset names a WASM processor that stands still until it has started fresh guests. Branch is as in revision.Reset.
+	Reset  string
+	Branch []byte
 }
 
 // canonical returns a copy with sorted lists of distinct names.
@@ -59,7 +62,7 @@ func (s Scope) canonical() Scope {
 
 // equal compares canonical scopes.
 func (s Scope) equal(other Scope) bool {
-	return s.Domain == other.Domain && s.Purpose == other.Purpose && s.Whole == other.Whole &&
+	return s.Domain == other.Domain && s.Purpose == other.Purpose && s.Whole == other.Whole && s.Reset == other.Reset && slices.Equal(s.Branch, other.Branch) &&
 		slices.Equal(s.Relays, other.Relays) && slices.Equal(s.Entities, other.Entities) && slices.Equal(s.Forced, other.Forced)
 }
 

@@ -357,6 +357,8 @@ structs:
       - {name: Forced, type: "[]string", doc: The emitters that do not drain.}
       - {name: Handoff, type: bool, doc: "Steps get another owner, so sources wait whatever their ON QUIESCE says."}
       - {name: Limit, type: i64, doc: Nanoseconds that the pause may last; 0 for the time of an alteration.}
+      - {name: Reset, type: string, doc: The WASM processor that must start fresh guests before its reset; empty for none.}
+      - {name: Branch, type: bytes, doc: As in record.Reset.}
   - name: Order
     doc: A request of the leader. Its repetitions ask how far the node has come.
     fields:
@@ -393,6 +395,7 @@ structs:
       - {name: State, type: u8, doc: That of a pause.}
       - {name: Handovers, type: "[]Handover", doc: Those of a pause.}
       - {name: Phase, type: string, doc: "The state of machine drain in which it waits."}
+      - {name: Compiling, type: bool, doc: "It waits for the compilation of a guest, and has changed nothing yet."}
   - name: Departure
     doc: Asks the leader to move the work of the sender, which stops. Its repetitions ask how far that has come.
     fields:

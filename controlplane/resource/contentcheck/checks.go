@@ -2,6 +2,7 @@ package contentcheck
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"errors"
 	"slices"
@@ -54,6 +55,19 @@ type Checks struct {
 
 // Check implements registry.ContentCheck.
 func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *violation.Report) {
+	c.Through(func(slow func(context.Context)) { slow(context.Background()) }).Check(base, graph, m, report)
+}
+
+// Through implements registry.SlowCheck.
+func (c *Checks) Through(run registry.Runner) registry.ContentCheck { return checking{c, run} }
+
+// checking is Checks for one caller.
+type checking struct {
+	*Checks
+	run registry.Runner
+}
+
+func (c checking) Check(base, graph *registry.Graph, m model.Model, report *violation.Report) {
 	switch m := m.(type) {
 	case *model.Client:
 		stored, _ := base.Find(m.ModelKey())
@@ -87,7 +101,8 @@ func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *viola
 	case *model.WASMProcessor:
 		// Releases 1 and 2 stored any file. Such a processor must not keep its domain from being changed.
 		if stored, exists := base.Find(m.ModelKey()); !exists || !model.EqualModel(stored, m) || !sameSchemas(base, graph, m.ModelKey()) {
-			c.guest(graph, m, report)
+			before, _ := stored.(*model.WASMProcessor)
+			c.guest(graph, m, before == nil || !before.Resource.Equal(&m.Resource) || before.File != m.File, report)
 		}
 	case *model.Inferencer:
 		// They stored any model too. Whether one runs depends on nothing but the statement of its inferencer.
@@ -147,7 +162,7 @@ func (c *Checks) hashMap(graph *registry.Graph, m *model.HashMap, report *violat
 }
 
 // guest compiles the module of a WASM processor, and starts it once.
-func (c *Checks) guest(graph *registry.Graph, m *model.WASMProcessor, report *violation.Report) {
+func (c checking) guest(graph *registry.Graph, m *model.WASMProcessor, newModule bool, report *violation.Report) {
 	alone := planner.Step(graph, m.ModelKey())
 	if alone == nil || c.Guests == nil {
 		return
@@ -157,18 +172,30 @@ func (c *Checks) guest(graph *registry.Graph, m *model.WASMProcessor, report *vi
 	if err == nil && c.known(identity) {
 		return
 	}
-	var program *guest.Program
 	if err == nil {
-		program, err = c.Guests.Load(c.Library, alone, alone.Nodes[0].Plan.(*revision.Processor))
-	}
-	if err == nil {
-		err = program.Try()
+		c.run(func(ctx context.Context) { err = c.try(ctx, alone, newModule) })
 	}
 	if err != nil {
 		report.Add("file", placed(report.Key, err))
 		return
 	}
 	c.remember(identity)
+}
+
+func (c *Checks) try(ctx context.Context, alone *revision.ExecutionRevision, newModule bool) error {
+	plan, compile := alone.Nodes[0].Plan.(*revision.Processor), c.Guests.Compile
+	if newModule {
+		compile = c.Guests.Admit
+	}
+	declared := plan.Operation.(*revision.Guest)
+	if err := compile(ctx, guest.Source{Files: content.Files{Library: c.Library, Domain: alone.Domain}, Version: declared.Content, Path: declared.Path}); err != nil {
+		return err
+	}
+	program, err := c.Guests.Load(c.Library, alone, plan)
+	if err != nil {
+		return err
+	}
+	return program.Try(ctx)
 }
 
 // inference loads the model of an inferencer, and runs it over zeros.

@@ -1,8 +1,10 @@
 package contentcheck_test
 
 import (
+	"encoding/binary"
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -62,4 +64,20 @@ func TestAStoredFileThatIsNoGuestKeepsNothingElseFromChanging(t *testing.T) {
 	require.NoError(t, err)
 	_, err = apply(t, stored, checks, false, `ALTER SCHEMA s ADD FIELD b I64 OPTIONAL;`)
 	require.ErrorIs(t, err, failure.CodeGuestInvalid)
+}
+
+func TestOnlyANewModuleIsHeldToTheBoundsOfCompiling(t *testing.T) {
+	// One function, which nests its loops behind an unreachable, where they cost the engine nothing.
+	body := "\x00\x00" + strings.Repeat("\x03\x40", 1001) + strings.Repeat("\x0b", 1002)
+	sized := func(text string) string { return string(binary.AppendUvarint(nil, uint64(len(text)))) + text }
+	module := "\x00asm\x01\x00\x00\x00\x01\x04\x01\x60\x00\x00\x03\x02\x01\x00\x0a" + sized("\x01"+sized(body))
+	checks := &contentcheck.Checks{Library: newShelf(t, map[string]string{"f": module}), Guests: guest.NewEngine(guest.Config{})}
+	processor := func(fuel string) string {
+		return `CREATE OR REPLACE WASM PROCESSOR g FROM rows USING RESOURCE m VERSION 1 FILE 'f' MAX FUEL ` + fuel + ` MAX MEMORY 1MiB UNBRANCHED
+			TO scores ON MESSAGE ERROR LOG ON GLOBAL ERROR LOG;`
+	}
+	_, err := apply(t, registrytest.Graph(t, scoring), checks, false, processor("5"))
+	require.ErrorContains(t, err, "nests more than 1000 loops")
+	_, err = apply(t, registrytest.Graph(t, scoring+processor("5")), checks, false, processor("6"))
+	require.ErrorContains(t, err, "does not export nervix_alloc", "it was compiled")
 }

@@ -826,6 +826,8 @@ func DrawPause(t *rapid.T, depth int) *message.Pause {
 		}),
 		Handoff: rapid.Bool().Draw(t, "Handoff"),
 		Limit:   rapid.Int64().Draw(t, "Limit"),
+		Reset:   canonicaltest.Text().Draw(t, "Reset"),
+		Branch:  rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Branch"),
 	}
 }
 
@@ -893,7 +895,8 @@ func DrawCompliance(t *rapid.T, depth int) *message.Compliance {
 		Handovers: canonicaltest.List(t, "Handovers", 0, max(0, min(3, depth)), func() message.Handover {
 			return *DrawHandover(t, depth-1)
 		}),
-		Phase: canonicaltest.Text().Draw(t, "Phase"),
+		Phase:     canonicaltest.Text().Draw(t, "Phase"),
+		Compiling: rapid.Bool().Draw(t, "Compiling"),
 	}
 }
 

@@ -582,6 +582,10 @@ struct Pause {
   # Steps get another owner, so sources wait whatever their ON QUIESCE says.
   limit @6 :Int64;
   # Nanoseconds that the pause may last; 0 for the time of an alteration.
+  reset @7 :Text;
+  # The WASM processor that must start fresh guests before its reset; empty for none.
+  branch @8 :Data;
+  # As in record.Reset.
 }
 
 struct Order {
@@ -648,6 +652,8 @@ struct Compliance {
   # Those of a pause.
   phase @9 :Text;
   # The state of machine drain in which it waits.
+  compiling @10 :Bool;
+  # It waits for the compilation of a guest, and has changed nothing yet.
 }
 
 struct Departure {

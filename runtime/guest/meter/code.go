@@ -54,9 +54,15 @@ func (m *module) body(c *copier) []byte {
 	if m.locals += locals; locals > maximumLocals || m.locals > allLocals {
 		c.refuse("has too many locals; a function may have %d", maximumLocals)
 	}
+	if m.effort != nil {
+		m.effort.begin(m, c, locals)
+	}
 	m.check(c)
 	for spent, depth := int64(0), 1; depth > 0 && !c.failed(); {
 		op := c.readByte()
+		if m.effort != nil {
+			m.effort.count(c, op)
+		}
 		switch op {
 		case opNop, opDrop, opBlock, opLoop, opElse, opEnd:
 		case opMemoryGrow, opFunction:

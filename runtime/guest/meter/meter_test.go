@@ -90,7 +90,41 @@ func TestFuelCountsInstructionsAndBytes(t *testing.T) {
 
 // withBody returns a module with one function, and no global.
 func withBody(body ...byte) []byte {
-	return slices.Concat(header, []byte{types, 4, 1, 0x60, 0, 0, functions, 2, 1, 0, code, byte(len(body) + 2), 1, byte(len(body))}, body)
+	section := &copier{out: []byte{1}}
+	section.writeBytes(body)
+	whole := &copier{out: slices.Concat(header, []byte{types, 4, 1, 0x60, 0, 0, functions, 2, 1, 0, code})}
+	whole.writeBytes(section.out)
+	return whole.out
+}
+
+func TestNewModuleIsHeldToBoundsOfEffort(t *testing.T) {
+	times := func(n int, instructions ...byte) []byte { return bytes.Repeat(instructions, n) }
+	function := func(parts ...[]byte) []byte {
+		return withBody(slices.Concat([]byte{0}, slices.Concat(parts...), []byte{opEnd})...)
+	}
+	for reason, binary := range map[string][]byte{
+		"nests more than 1000 loops":    function(times(200_000, opLoop, emptyBlock), times(200_000, opEnd)),
+		"nests more than 131072 blocks": function(times(200_000, opBlock, emptyBlock), times(200_000, opEnd)),
+		"has a function of more than":   function(times(maximumFunction, opNop)),
+		"would take too long":           function(times(200_000, opLoop, emptyBlock, opEnd)),
+	} {
+		require.ErrorContains(t, Admit(binary), reason)
+		_, err := Rewrite(binary)
+		require.NoError(t, err, "a stored module is not")
+	}
+
+	// The largest function of Go: a table leads to each of its places, which calls, and leaves if the stack unwinds.
+	const places = 1 << 16
+	resumed := &copier{out: slices.Concat([]byte{opBlock, emptyBlock, opLoop, emptyBlock}, times(places, opBlock, emptyBlock), []byte{opI32Const, 0, opBranchTable})}
+	resumed.writeNumber(places - 1)
+	for place := range uint32(places) {
+		resumed.writeNumber(place)
+	}
+	for place := range uint32(places) {
+		resumed.write(opEnd, opCall, 0, opI32Const, 0, opBranchIf)
+		resumed.writeNumber(places - place)
+	}
+	require.NoError(t, Admit(function(resumed.out, times(2, opEnd))))
 }
 
 func TestRefusalsNameTheirCause(t *testing.T) {
@@ -135,7 +169,8 @@ func FuzzRewrite(f *testing.F) {
 	f.Add(withBody(0, opLoop, emptyBlock, opBranch, 0, opEnd, opEnd))
 	f.Fuzz(func(t *testing.T, binary []byte) {
 		metered, err := Rewrite(binary)
-		if err != nil {
+		if refusal := Admit(binary); err != nil {
+			require.Error(t, refusal)
 			require.IsType(t, Refusal(""), err)
 			return
 		}

@@ -47,11 +47,23 @@ var (
 // module is what the sections so far have declared.
 type module struct {
 	types, imported, globals uint32
-	locals                   uint64
+	// widest is the most parameters or results of a type.
+	locals, widest uint64
+	// effort is nil for a module that is not held to its bounds.
+	effort *effort
 }
 
 // Rewrite returns the metered form of a module. Every error is a Refusal.
-func Rewrite(binary []byte) ([]byte, error) {
+func Rewrite(binary []byte) ([]byte, error) { return new(module).rewrite(binary) }
+
+// Admit fails like Rewrite, and also for a module that would take the engine too long. Earlier releases have stored such
+// modules, so Rewrite takes them.
+func Admit(binary []byte) error {
+	_, err := (&module{effort: new(effort)}).rewrite(binary)
+	return err
+}
+
+func (m *module) rewrite(binary []byte) ([]byte, error) {
 	switch {
 	case len(binary) > MaximumSize:
 		return nil, Refusal("is larger than 32 MiB")
@@ -64,7 +76,6 @@ func Rewrite(binary []byte) ([]byte, error) {
 	}
 	whole := &copier{in: binary[len(header):], out: slices.Clone(header), refusal: new(Refusal)}
 	sections, names := split(whole)
-	var m module
 	for _, id := range order {
 		if section := sections[id]; section != nil {
 			m.copy(id, section)
@@ -175,7 +186,9 @@ func (m *module) signature(c *copier) {
 		c.refuse("has types of the garbage collection, which is not of WebAssembly 2.0")
 	}
 	parameters := c.list(0, c.valueType)
-	if results := c.list(0, c.valueType); max(parameters, results) > maximumInTuples {
+	results := c.list(0, c.valueType)
+	m.widest = max(m.widest, uint64(parameters), uint64(results))
+	if m.widest > maximumInTuples {
 		c.refuse("has a function with more than %d parameters or results", maximumInTuples)
 	}
 }

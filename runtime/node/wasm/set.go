@@ -107,10 +107,12 @@ func (s *Set) All() []*Branch {
 	return all
 }
 
-// Named reports whether a reset is meant for the branch.
-func (b *Branch) Named(digest []byte) bool {
-	own := sha256.Sum256([]byte(b.Key.String()))
-	return len(digest) == 0 || bytes.Equal(digest, own[:])
+// Named lists the branches that a reset is meant for.
+func (s *Set) Named(digest []byte) []*Branch {
+	return slices.DeleteFunc(s.All(), func(b *Branch) bool {
+		own := sha256.Sum256([]byte(b.Key.String()))
+		return len(digest) > 0 && !bytes.Equal(digest, own[:])
+	})
 }
 
 // Evicted lists the keys of the branches that have ended.
@@ -291,7 +293,9 @@ type Description struct {
 
 // BranchDescription names a branch by its digest, which is zero without one.
 type BranchDescription struct {
-	Digest     [16]byte
+	Digest [16]byte
+	// Masked stands for the digest of a sensitive key, by which a reader could test guesses.
+	Masked     bool
 	Generation uint64
 	Bytes      int
 }
@@ -301,8 +305,8 @@ func (s *Set) Describe(most int) Description {
 	s.shown.Lock()
 	d := Description{Branches: len(s.branches), LastReset: s.last}
 	for key, b := range s.branches {
-		shown := BranchDescription{Generation: b.Generation, Bytes: len(b.Save)}
-		if key != nil {
+		shown := BranchDescription{Generation: b.Generation, Bytes: len(b.Save), Masked: key.Sensitive()}
+		if key != nil && !shown.Masked {
 			shown.Digest = key.Digest
 		}
 		d.Largest = append(d.Largest, shown)
@@ -322,7 +326,7 @@ func (d *Description) Add(other Description, most int) {
 
 func (d *Description) keepLargest(most int) {
 	slices.SortFunc(d.Largest, func(a, b BranchDescription) int {
-		return cmp.Or(cmp.Compare(b.Bytes, a.Bytes), bytes.Compare(a.Digest[:], b.Digest[:]))
+		return cmp.Or(cmp.Compare(b.Bytes, a.Bytes), bytes.Compare(a.Digest[:], b.Digest[:]), cmp.Compare(a.Generation, b.Generation))
 	})
 	d.Largest = d.Largest[:min(len(d.Largest), most)]
 }

@@ -23,7 +23,14 @@ type state struct {
 
 var ballast [][]byte
 
-func init() { guest.Register(func(guest.Branch) *state { return new(state) }) }
+func init() {
+	guest.Register(func(b guest.Branch) *state {
+		// The start of this one branch takes some 500 million of fuel.
+		for turn := 0; b.Key == `{"tenant":"costly"}` && turn < 30_000_000; turn++ {
+		}
+		return new(state)
+	})
+}
 
 func main() {}
 

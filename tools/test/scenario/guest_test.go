@@ -221,8 +221,8 @@ func TestRunningTotalOfAGuestSurvivesKills(t *testing.T) {
 func TestResetOfAGuestSurvivesAKillAtEachStep(t *testing.T) {
 	c := startTotalling(t, startCluster(t, localcluster.Config{}))
 	c.allow(6 * patience)
-	// logged holds a reset between the log and its owner, and kills a node then.
-	logged := func(victim func(leader, owner *localcluster.Node) *localcluster.Node) func(client.Command) {
+	// tried holds a reset while its owner should try fresh guests, and kills a node then.
+	tried := func(victim func(leader, owner *localcluster.Node) *localcluster.Node) func(client.Command) {
 		return func(reset client.Command) {
 			leader := c.settle()
 			if c.owner() == leader {
@@ -251,8 +251,15 @@ func TestResetOfAGuestSurvivesAKillAtEachStep(t *testing.T) {
 		crash func(client.Command)
 		rows  int // that it counts after the reset
 	}{
-		{"the owner, before it has the reset", logged(func(_, owner *localcluster.Node) *localcluster.Node { return owner }), 0},
-		{"the leader, before the owner has it", logged(func(leader, _ *localcluster.Node) *localcluster.Node { return leader }), 0},
+		{"the owner, before it has the reset", tried(func(_, owner *localcluster.Node) *localcluster.Node { return owner }), 0},
+		{"the leader, before the owner has it", tried(func(leader, _ *localcluster.Node) *localcluster.Node { return leader }), 0},
+		{"the owner, between the log and its state", func(reset client.Command) {
+			owner := c.owner()
+			c.run("STOP;")
+			answer(reset)
+			c.must(owner.Kill())
+			c.run("START;")
+		}, 0},
 		{"the owner, as the command is answered", func(reset client.Command) {
 			owner := c.owner()
 			answer(reset)
