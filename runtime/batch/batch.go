@@ -17,7 +17,7 @@ type Batch struct {
 	// Low and High are the ingestion watermarks in nanoseconds since the Unix epoch.
 	Low, High []int64
 	// Marks hold for each row the watermark of its partition when it was read, which makes lateness independent of
-	// batches. They are nil unless ALIGNED windows lie downstream.
+	// batches. A row without a time of its own has watermark.Undated. They are nil unless ALIGNED windows lie downstream.
 	Marks []int64
 	Acks  ack.Set
 	Keys  Keys

@@ -14,6 +14,8 @@ type flow struct {
 	from, to []string
 	// states are the relays whose materialized state it reads.
 	states []string
+	// dated tells an ingestor with TIMESTAMP AT.
+	dated bool
 }
 
 // flowsOf lists the steps of a revision, without relays.
@@ -33,7 +35,7 @@ type flowOf struct{ *revision.ExecutionRevision }
 func (flowOf) VisitRelayNode(*revision.RelayNode) *flow { return nil }
 
 func (s flowOf) VisitIngestor(plan *revision.Ingestor) *flow {
-	f := &flow{to: s.targets(plan.Routes)}
+	f := &flow{to: s.targets(plan.Routes), dated: plan.TimestampColumn != nil}
 	if plan.GeneralRoute != nil {
 		f.to = append(f.to, s.names(plan.GeneralRoute.Relay)...)
 	}

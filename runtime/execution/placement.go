@@ -197,10 +197,10 @@ func (l *layout) needsBehind(relay string) (needs node.Needs) {
 }
 
 // ingestorsBefore lists the ingestors upstream of a step.
-func (l *layout) ingestorsBefore(f flow) (ingestors []revision.Identity) {
+func (l *layout) ingestorsBefore(f flow) (ingestors []*flow) {
 	walk(f.from, l.producers, func(before *flow) []string {
 		if before.identity.Kind == revision.NodeKindIngestor {
-			ingestors = append(ingestors, before.identity)
+			ingestors = append(ingestors, before)
 		}
 		return before.from
 	})

@@ -27,12 +27,13 @@ func (s *Snapshot) followSources(present remoteWatermarks, read func()) remoteWa
 			continue
 		}
 		var sources []node.Source
-		for _, ingestor := range s.layout.ingestorsBefore(f) {
+		for _, before := range s.layout.ingestorsBefore(f) {
+			ingestor, name := before.identity, partition.Declared(before.identity.Name)
 			for _, host := range s.layout.hosts[ingestor] {
 				if local, runs := s.byID[ingestor]; host != s.layout.self {
-					sources = append(sources, node.Source{Name: partition.Declared(ingestor.Name), Progress: next.take(present, host, ingestor.Name, read)})
+					sources = append(sources, node.Source{Name: name, Progress: next.take(present, host, ingestor.Name, read), Dated: before.dated})
 				} else if runs {
-					sources = append(sources, node.Source{Name: partition.Declared(ingestor.Name), Progress: local.task.Progress()})
+					sources = append(sources, node.Source{Name: name, Progress: local.task.Progress(), Dated: before.dated})
 				}
 			}
 		}

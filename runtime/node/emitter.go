@@ -415,7 +415,7 @@ func (e *emitter) attributes(b *batch.Batch) []connector.Attributes {
 
 // inputRows returns the original rows of a buffered batch for the error route.
 func (e *emitter) inputRows(b *batch.Batch) *rows {
-	r := &rows{low: b.Low, high: b.High, keys: b.Keys}
+	r := &rows{low: b.Low, high: b.High, marks: b.Marks, keys: b.Keys}
 	r.frame.Rows, r.frame.Now = b.Rows, e.task.env.Clock.Now()
 	if e.keepsInput {
 		kept := b.Columns[e.recordWidth():e.buffer.Width]

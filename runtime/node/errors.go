@@ -17,6 +17,7 @@ import (
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
+	"nervix/runtime/watermark"
 )
 
 // errorSchema is the shape of the ERROR source of error routes.
@@ -165,6 +166,12 @@ func (e *errorRoute) route(ctx context.Context, r *rows, failed []failedRow, par
 		selected[i], shares[i], references[i] = failed[i].row, failed[i].share, reference()
 	}
 	records := &rows{low: batch.Pick(r.low, selected), high: batch.Pick(r.high, selected), keys: r.keys.Take(selected), acks: ack.Shares(shares)}
+	records.marks = batch.TakeMarks(r.marks, selected)
+	for i, mark := range records.marks {
+		if mark != watermark.Undated {
+			records.marks[i] = watermark.None // what has made a row late does not make its error record so
+		}
+	}
 	records.frame.Rows, records.frame.Now = len(failed), r.frame.Now
 	records.frame.Input = columnar.TakeAll(r.frame.Input, selected)
 	records.frame.Headers = r.frame.Headers.Take(selected)

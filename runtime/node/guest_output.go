@@ -134,7 +134,7 @@ func (g *guestProcessor) refuse(ctx context.Context, v wasm.Verdict, keys batch.
 			failed[i].share.Fork(1)
 		}
 	}
-	r := &rows{low: v.Input.Low, high: v.Input.High, keys: keys}
+	r := &rows{low: v.Input.Low, high: v.Input.High, marks: v.Input.Marks, keys: keys}
 	r.frame.Rows, r.frame.Input = v.Input.Rows, v.Input.Columns
 	if err := g.bind(r); err != nil {
 		g.task.internal(err, len(failed))

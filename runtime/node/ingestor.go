@@ -303,9 +303,9 @@ func (n *ingestor) poll(ctx context.Context) bool {
 }
 
 func (n *ingestor) process(ctx context.Context, group *decoded) {
-	n.task.arrive(group.arrived)
+	marks := n.task.arrive(group.arrived)
 	r := n.task.begin(&batch.Batch{
-		Columns: group.columns, Rows: group.rows, Low: group.arrived, High: group.arrived, Acks: ack.Concat(group.acks, group.counts),
+		Columns: group.columns, Rows: group.rows, Low: group.arrived, High: group.arrived, Marks: marks, Acks: ack.Concat(group.acks, group.counts),
 	}, nil)
 	defer n.task.end()
 	if n.positions {
@@ -338,7 +338,7 @@ func (n *ingestor) stamp(r *rows, group *decoded) {
 	for row := range stamps {
 		stamps[row] = int64(times.Value(row))
 	}
-	r.low, r.high = stamps, stamps
+	r.low, r.high, r.marks = stamps, stamps, nil
 	if !columnar.HasNulls(times) && n.paced == nil {
 		return
 	}

@@ -29,11 +29,17 @@ func (n *ingestor) follow(root *ack.Root, positions []connector.Position) {
 
 func (n *ingestor) start() { n.task.progress.Succeed() }
 
-// arrive keeps times of arrival from being late. Error records have such times also where rows have their own.
-func (t *Task) arrive(times []int64) {
-	if t.isAsked(needsMarks) {
-		t.progress.Arrive(times)
+// arrive keeps times of arrival from being late, and returns the marks of their rows, which must not be changed. Error
+// records have such times also where rows have their own.
+func (t *Task) arrive(times []int64) (marks []int64) {
+	if !t.isAsked(needsMarks) {
+		return nil
 	}
+	t.progress.Arrive(times)
+	if len(t.undated) < len(times) {
+		t.undated = slices.Repeat([]int64{watermark.Undated}, max(len(times), 2*len(t.undated)))
+	}
+	return t.undated[:len(times):len(times)]
 }
 
 // observe tells the progress of the source the times of the selected rows, and gives the rows their marks.

@@ -89,8 +89,7 @@ func (o *refusalRoute) send(ctx context.Context, refused []refusedRecord) {
 		times[i], shares[i] = refused[i].arrived, refused[i].share
 		headers.Row, headers.Lists = append(headers.Row, int32(i)), append(headers.Lists, refused[i].headers)
 	}
-	o.task.arrive(times)
-	r := &rows{low: times, high: times, acks: ack.Shares(shares)}
+	r := &rows{low: times, high: times, marks: o.task.arrive(times), acks: ack.Shares(shares)}
 	r.frame.Rows, r.frame.Now, r.frame.Headers = count, o.clock.Now(), headers
 	r.frame.Error = append(o.recordColumns(refused), o.errorColumns(refused)...)
 	o.build(ctx, r, refused)

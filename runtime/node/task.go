@@ -48,6 +48,8 @@ type Task struct {
 	readsClock bool
 	// overtaken tells that the input of a replay has ended, and that no window waits for what the task retains.
 	overtaken bool
+	// undated are the marks that the batches of an ingestor share; see arrive.
+	undated []int64
 	// rows are those of the batch in process.
 	rows rows
 	// states is nil without materialized dependencies.

@@ -15,12 +15,15 @@ type upstream struct {
 	hops    []hop // in the order of the flow; the last one is the task
 	sources []watermark.Progress
 	names   []int64 // hashes of those of the sources, which are stored
+	// undated tells that no source has TIMESTAMP AT. Marks do not show that behind a step that stores its rows.
+	undated bool
 }
 
 // Source is an ingestor somewhere before a task.
 type Source struct {
 	Name     string
 	Progress watermark.Progress
+	Dated    bool
 }
 
 // Follow tells a task all of its sources, since Link finds only those whose rows stay on this cluster node. It counts
@@ -45,7 +48,7 @@ func Link(tasks []*Task) {
 			counted[h.task] = counted[h.task] || h.task != t && t.needs&needsPositions != 0
 		}
 		same := func(a, b hop) bool { return a.task == b.task && slices.Equal(a.relays, b.relays) }
-		if !slices.EqualFunc(found.hops, before.hops, same) || !slices.Equal(found.sources, before.sources) {
+		if !slices.EqualFunc(found.hops, before.hops, same) || !slices.Equal(found.sources, before.sources) || found.undated != before.undated {
 			t.upstream.Store(found)
 			t.wakeUp()
 		}
@@ -85,7 +88,7 @@ func publishersOf(tasks []*Task) map[*relay.Relay][]*Task {
 func (t *Task) isAsked(need Needs) bool { return (t.needs|Needs(t.asked.Load()))&need != 0 }
 
 func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task) *upstream {
-	found, leading := &upstream{}, map[*Task][]*relay.Relay{}
+	found, leading := &upstream{undated: true}, map[*Task][]*relay.Relay{}
 	var visit func(at *Task)
 	visit = func(at *Task) {
 		for _, in := range at.inputs {
@@ -103,7 +106,7 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task) *upstream {
 			}
 		}
 		if found.hops = append(found.hops, hop{task: at}); at.progress != nil {
-			found.add(Source{at.identity.Name, at.progress})
+			found.add(Source{at.identity.Name, at.progress, at.progress.Dated()})
 		}
 	}
 	visit(t)
@@ -117,6 +120,7 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task) *upstream {
 }
 
 func (u *upstream) add(s Source) {
+	u.undated = u.undated && !s.Dated
 	if !slices.Contains(u.sources, s.Progress) {
 		u.sources, u.names = append(u.sources, s.Progress), append(u.names, int64(xxh3.HashString(s.Name)))
 	}

@@ -49,12 +49,14 @@ func (w *windowProcessor) process(ctx context.Context, r *rows) {
 	if !whole {
 		return
 	}
+	from := w.task.upstream.Load()
 	if w.plan.Width.Duration > 0 {
-		w.readClock(r.frame.Now, w.task.upstream.Load())
+		w.readClock(r.frame.Now, from)
 	}
 	late := w.windows.Late
 	refused, beyond := w.windows.Add(window.Rows{
 		Arguments: result.Columns, Selection: r.frame.Selection, Count: r.count(), Branches: r.keys, Times: r.low, Marks: r.marks, Pin: w.task.taking,
+		Undated: from.undated,
 	}, r.frame.Now)
 	w.noteRows(r.frame.Now, beyond)
 	if w.windows.Late > late {

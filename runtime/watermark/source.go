@@ -16,6 +16,8 @@ const (
 	None int64 = math.MinInt64
 	// Any is the watermark of a source that has delivered nothing and has nothing to read.
 	Any int64 = math.MaxInt64
+	// Undated is the mark of a row that has the time of its arrival. A node of release 3 reads it much like None.
+	Undated = None + 1
 
 	// current is the age up to which rows are no backlog. It covers times that are cut to whole seconds.
 	current = int64(2 * time.Second)
@@ -213,7 +215,7 @@ func (s *Source) advance(p *partition, to int64) {
 // Succeed tells that the source takes the place of any predecessor, whose watermarks may have reached the present.
 func (s *Source) Succeed() { s.update(func() { s.given = s.at }) }
 
-// Arrive moves times of arrival up to the last watermark. A row without a time of its own is never late.
+// Arrive moves times of arrival up to the last watermark, so that all steps downstream agree on the time of a row.
 func (s *Source) Arrive(times []int64) {
 	s.update(func() {
 		for row, at := range times {

@@ -148,6 +148,8 @@ type Rows struct {
 	Branches  batch.Keys
 	// Times and Marks, the watermarks that the rows were read at, are those of the whole batch. Marks may be nil.
 	Times, Marks []int64
+	// Undated tells that no row has a time of its own, whatever its mark.
+	Undated bool
 	// Pin tells that the rows were taken over from their source, and keep their branches alive.
 	Pin bool
 }
@@ -171,7 +173,9 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 		if r.Branches.Row != nil {
 			state = w.found[r.Branches.Row[w.row]]
 		}
-		if r.Marks != nil && !w.plan.UntilEnd {
+		if r.Undated {
+			mark = watermark.Undated
+		} else if r.Marks != nil && !w.plan.UntilEnd {
 			mark = r.Marks[w.row]
 		}
 		switch accumulator, cause := w.unfit(values, i); {
@@ -194,7 +198,13 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 
 // arriveDated adds a row to windows that the watermark closes, and reports whether one was open. mark is the watermark
 // of its partition.
+//
+// A row without a time of its own is never late. Windows close without asking a cluster node that counts as lost or has
+// yet to join, so its rows may come after their time. They count as if they had arrived at the earliest time that is open.
 func (w *Set) arriveDated(state *window, at, mark int64, values arguments, row int, now int64) (added bool) {
+	if mark == watermark.Undated {
+		at, mark = max(at, w.Closed), watermark.None
+	}
 	if closed := max(w.Closed, clock.Sub(mark, w.plan.Alignment.Lateness)); w.plan.Gap > 0 {
 		added = w.arriveInSession(state, at, closed, values, row)
 	} else {
