@@ -166,7 +166,8 @@ type Families struct {
 	// counts once.
 	AckOutcomesTotal DomainOutcomeCounter
 	// RowsLostTotal: rows that are gone for good. Once read, only those of sources and emitters
-	// without acknowledgement and of DETACHED consumers can be lost.
+	// without acknowledgement, those of DETACHED consumers and those whose dead letter fails can be
+	// lost.
 	RowsLostTotal LossCounter
 	// RowsWaitingForState: rows that REQUIRED WAIT holds in a step until the relay has a row for
 	// their branch.
@@ -320,7 +321,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		ConnectionFailuresTotal:              TargetCounter{r.counters("nervix_connection_failures_total", "Times a connection to an external system was found unusable, retries included.", "domain", "target_kind", "target")},
 		AckPending:                           DomainWatched{r.watched("nervix_ack_pending", "Groups of source records that wait for an outcome.", "domain")},
 		AckOutcomesTotal:                     DomainOutcomeCounter{r.counters("nervix_ack_outcomes_total", "Outcomes of source records; a group of a source without acknowledgement counts once.", "domain", "outcome")},
-		RowsLostTotal:                        LossCounter{r.counters("nervix_rows_lost_total", "Rows that are gone for good. Once read, only those of sources and emitters without acknowledgement and of DETACHED consumers can be lost.", "loss")},
+		RowsLostTotal:                        LossCounter{r.counters("nervix_rows_lost_total", "Rows that are gone for good. Once read, only those of sources and emitters without acknowledgement, those of DETACHED consumers and those whose dead letter fails can be lost.", "loss")},
 		RowsWaitingForState:                  StateWatched{r.watched("nervix_rows_waiting_for_state", "Rows that REQUIRED WAIT holds in a step until the relay has a row for their branch.", "domain", "target_kind", "target", "relay")},
 		LateRowsTotal:                        TargetCounter{r.counters("nervix_late_rows_total", "Rows older than the start of the window that counted them, and rows that missed one or all of their ALIGNED windows.", "domain", "target_kind", "target")},
 		RetainedRowsDiscardedTotal:           LossCounter{r.counters("nervix_retained_rows_discarded_total", "Rows that windows, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them.", "loss")},

@@ -60,7 +60,7 @@ const (
 	HoldHandoff        = "handoff"
 )
 
-// The values of the label holding: what memory is held for: records on their way in, batches that wait for a consumer, rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their way from and to sessions, records in the client libraries of sources and sinks, or the instances of WASM guests.
+// The values of the label holding: what memory is held for: records on their way in, batches that wait for a consumer or for their outcome on another node, rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their way from and to sessions, records in the client libraries of sources and sinks, or the instances of WASM guests.
 const (
 	HoldingIntake   = "intake"
 	HoldingRelays   = "relays"
@@ -71,7 +71,7 @@ const (
 	HoldingGuests   = "guests"
 )
 
-// The values of the label loss: why rows were given up: their node ended before they had left it, their branch did, their ingestor had no room for them, another cluster node did not confirm that it took them, their system deleted them before the ingestor had read them, a NO_ACK emitter had queued them and its broker did not take them, or a WASM guest failed while it had them.
+// The values of the label loss: why rows were given up: their node ended before they had left it, their branch did, their ingestor had no room for them, another cluster node did not confirm that it took them, their system deleted them before the ingestor had read them, a NO_ACK emitter had queued them and its broker did not take them, a WASM guest failed while it had them, or their dead letter could not be built.
 const (
 	LossStopped     = "stopped"
 	LossEvicted     = "evicted"
@@ -80,6 +80,7 @@ const (
 	LossMissed      = "missed"
 	LossUndelivered = "undelivered"
 	LossFailed      = "failed"
+	LossUnbuilt     = "unbuilt"
 )
 
 // The values of the label listener: the listener that a client came to.
@@ -637,7 +638,8 @@ type LossLabels struct {
 	// Loss: why rows were given up: their node ended before they had left it, their branch did, their
 	// ingestor had no room for them, another cluster node did not confirm that it took them, their
 	// system deleted them before the ingestor had read them, a NO_ACK emitter had queued them and its
-	// broker did not take them, or a WASM guest failed while it had them.
+	// broker did not take them, a WASM guest failed while it had them, or their dead letter could not
+	// be built.
 	Loss string
 }
 
@@ -902,10 +904,10 @@ func (f QueueWatched) Watch(labels QueueLabels, read func() float64) (stop func(
 
 // HoldingLabels: memory that is held for one purpose.
 type HoldingLabels struct {
-	// Holding: what memory is held for: records on their way in, batches that wait for a consumer,
-	// rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their
-	// way from and to sessions, records in the client libraries of sources and sinks, or the
-	// instances of WASM guests.
+	// Holding: what memory is held for: records on their way in, batches that wait for a consumer or
+	// for their outcome on another node, rows that wait for a flush or a sink, what nodes, relays and
+	// branches remember, frames on their way from and to sessions, records in the client libraries of
+	// sources and sinks, or the instances of WASM guests.
 	Holding string
 }
 

@@ -89,7 +89,7 @@ func (s *Snapshot) Waits() (list []message.Wait) {
 	return list
 }
 
-// recentGap is how long a gap stays among the troubles.
+// recentGap is how long a gap, or a row that is lost with its error record, stays among the troubles.
 const recentGap = time.Hour
 
 // Troubles returns what holds a domain up on this node, the rows that steps have left on its disk, and
@@ -113,6 +113,9 @@ func (h *Host) Troubles(domain string) (list []message.Trouble) {
 			} else if notice.Kind == connector.NoticeWarning {
 				add(report.Name(identity), "warns: "+notice.Text)
 			}
+		}
+		if rows, last := found.task.Unbuilt(); rows > 0 && time.Since(last) < recentGap {
+			add(report.Name(identity), fmt.Sprintf("has lost %d row(s) whose dead letter could not be built; SHOW ERRORS tells why", rows))
 		}
 		for _, wait := range found.task.StateWaits() {
 			if rows := wait.Rows(); rows > 0 {

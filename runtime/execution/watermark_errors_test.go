@@ -2,12 +2,14 @@ package execution
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/datatype"
+	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 )
@@ -100,4 +102,30 @@ func TestRowsThatWaitedForAnExchangeAreNotLate(t *testing.T) {
 		time.Sleep(time.Minute)
 		require.Equal(t, []string{sumText("a", 7)}, b.settle())
 	})
+}
+
+// Another delivery would fail in the same way, so the record is acknowledged.
+func TestRowWithoutItsErrorRecordIsCountedAsLost(t *testing.T) {
+	for name, line := range map[string]string{"refused": "{", "failed in the filter": event(0, present)} {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(t *testing.T, b *bench) {
+				r, broken := countingFailures(), ones()
+				broken.Registers = 3
+				broken.Operations[1] = &revision.AssignColumn{Output: 1, Value: revision.Block{Result: 2, Instructions: []revision.Instruction{
+					{Register: 1, Type: typed(datatype.KindI64), Step: &revision.ConstantInteger{}},
+					combine(2, datatype.KindI64, revision.BinaryOperationDivide, 1, 1),
+				}}}
+				source := r.Nodes[0].Plan.(*revision.Ingestor)
+				source.GeneralRoute.Construction, source.Routes[0].OnError.Construction = broken, broken
+				b.run(r)
+				attempt := b.feed(event(1, present), line)
+				settled(t, attempt)
+				require.NoError(t, attempt.Err(1))
+				require.Equal(t, 1, b.lost(metric.LossUnbuilt))
+				require.Contains(t, fmt.Sprint(b.host.Troubles("shop")), "has lost 1 row(s) whose dead letter could not be built")
+				time.Sleep(recentGap)
+				require.Empty(t, b.host.Troubles("shop"))
+			})
+		})
+	}
 }

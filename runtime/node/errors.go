@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -123,22 +124,26 @@ func (e *errorRoute) apply(ctx context.Context, r *rows, failed []failedRow, par
 	case revision.ErrorActionLog:
 		for i := range failed {
 			e.log(&failed[i], reference(), failed[i].detail())
+			failed[i].share.Resolve(failed[i].outcome())
 		}
 	case revision.ErrorActionSend:
 		e.route(ctx, r, failed, partial)
 	}
 }
 
-// log reports a failed row and settles it.
+// log reports a failed row.
 func (e *errorRoute) log(f *failedRow, reference, text string) {
 	e.task.report(report.Warning, report.Event{
 		Kind: report.MessageError, Relay: e.target, Code: report.CodeOf(f.cause), Cause: f.cause, Reference: reference, Message: text, Rows: 1,
 	})
+}
+
+// outcome is the acknowledgement of a row whose failure was reported.
+func (f *failedRow) outcome() error {
 	if f.final {
-		f.share.Resolve(nil)
-	} else {
-		f.share.Resolve(unlessFinal(f.cause))
+		return nil
 	}
+	return unlessFinal(f.cause)
 }
 
 // unlessFinal returns the acknowledgement of a row whose failure was reported. A row that fails by its own
@@ -150,12 +155,14 @@ func unlessFinal(cause error) error {
 	return cause
 }
 
-// route builds error records. A record that cannot be built is logged; it never enters the same
+// route builds error records. A record that cannot be built is logged and counted; it never enters the same
 // policy again.
 func (e *errorRoute) route(ctx context.Context, r *rows, failed []failedRow, partial []arrow.Array) {
 	if lacking := r.lacksInput(); lacking != "" && e.readsInput() {
 		for i := range failed {
 			e.log(&failed[i], reference(), failed[i].detail()+"; its error record reads input, which "+lacking+" does not have")
+			e.task.countUnbuilt(failed[i].share, failed[i].outcome())
+			failed[i].share.Resolve(failed[i].outcome())
 		}
 		return
 	}
@@ -202,6 +209,9 @@ func (e *errorRoute) build(ctx context.Context, records *rows, failed []failedRo
 		records.acks.Remove(int(broken.Row))
 		f := &failed[broken.Row]
 		e.log(f, references[broken.Row], f.detail()+"; its error record: "+detail(broken.Operation.String(), broken.Failure))
+		outcome := cmp.Or(f.outcome(), unlessFinal(broken.Failure))
+		e.task.countUnbuilt(f.share, outcome)
+		f.share.Resolve(outcome)
 	}
 	e.send.add(ctx, records.gather(e.send.target.Schema, result.Columns, result.Selected))
 }

@@ -81,7 +81,7 @@ func (p sourcePlace) VisitWebsocketsSource(s *revision.WebsocketsSource) string 
 	return p.Clients[s.Client].Name
 }
 
-// send publishes a row for each record, with its share. A row that cannot be built is logged.
+// send publishes a row for each record, with its share. A row that cannot be built is logged and counted.
 func (o *refusalRoute) send(ctx context.Context, refused []refusedRecord) {
 	count := len(refused)
 	times, shares, headers := make([]int64, count), make([]ack.Share, count), &header.Rows{}
@@ -107,7 +107,9 @@ func (o *refusalRoute) build(ctx context.Context, r *rows, refused []refusedReco
 	for i := range result.Errors {
 		broken := &result.Errors[i]
 		o.task.general(report.GeneralError, refused[broken.Row].reason, 1)
-		o.task.logRow(broken, r.acks.Remove(int(broken.Row)))
+		share := r.acks.Remove(int(broken.Row))
+		o.task.countUnbuilt(share, unlessFinal(broken.Failure))
+		o.task.logRow(broken, share)
 	}
 	o.add(ctx, r.gather(o.target.Schema, result.Columns, result.Selected))
 }

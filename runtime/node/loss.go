@@ -67,6 +67,31 @@ func (t *Task) loseQueued(rows int) {
 	}
 }
 
+// countUnbuilt counts a row whose error record could not be built as lost, unless the outcome makes its source deliver it again.
+//
+// A row that fails by its content is not left to its source. It would fail on every delivery and stop its partition or its
+// sender for good, and each time the good records that come with it would reach their sinks and windows again.
+func (t *Task) countUnbuilt(share ack.Share, outcome error) {
+	if outcome == nil || !share.Awaited() {
+		report.CountLost(t.env.Metrics, metric.LossUnbuilt, 1)
+		rows, _ := t.Unbuilt()
+		t.unbuilt.Store(&unbuiltRows{rows + 1, time.Now()})
+	}
+}
+
+type unbuiltRows struct {
+	rows int
+	last time.Time
+}
+
+// Unbuilt returns how many rows the task has lost for want of their error records, and when the last one.
+func (t *Task) Unbuilt() (rows int, last time.Time) {
+	if u := t.unbuilt.Load(); u != nil {
+		return u.rows, u.last
+	}
+	return 0, time.Time{}
+}
+
 // reportLoss tells at the end of the task how many rows ended with it.
 func (t *Task) reportLoss(err error) {
 	how := "were lost when the step ended"

@@ -50,6 +50,8 @@ type Task struct {
 	overtaken bool
 	// undated are the marks that the batches of an ingestor share; see arrive.
 	undated []int64
+	// unbuilt is nil until an error record could not be built.
+	unbuilt atomic.Pointer[unbuiltRows]
 	// rows are those of the batch in process.
 	rows rows
 	// states is nil without materialized dependencies.

@@ -17,7 +17,7 @@ families:
   - {name: connection_failures_total, type: counter, label_set: Target, doc: "Times a connection to an external system was found unusable, retries included"}
   - {name: ack_pending, type: watched, label_set: Domain, doc: "Groups of source records that wait for an outcome"}
   - {name: ack_outcomes_total, type: counter, label_set: DomainOutcome, doc: "Outcomes of source records; a group of a source without acknowledgement counts once"}
-  - {name: rows_lost_total, type: counter, label_set: Loss, doc: "Rows that are gone for good. Once read, only those of sources and emitters without acknowledgement and of DETACHED consumers can be lost"}
+  - {name: rows_lost_total, type: counter, label_set: Loss, doc: "Rows that are gone for good. Once read, only those of sources and emitters without acknowledgement, those of DETACHED consumers and those whose dead letter fails can be lost"}
   - {name: rows_waiting_for_state, type: watched, label_set: State, doc: "Rows that REQUIRED WAIT holds in a step until the relay has a row for their branch"}
   - {name: late_rows_total, type: counter, label_set: Target, doc: "Rows older than the start of the window that counted them, and rows that missed one or all of their ALIGNED windows"}
   - {name: retained_rows_discarded_total, type: counter, label_set: Loss, doc: "Rows that windows, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them"}
