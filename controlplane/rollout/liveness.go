@@ -97,7 +97,8 @@ func (l *Liveness) members() (list []member) {
 		m.available = name == l.self || p.Available || p.Health.Outcome == cluster.Healthy && now.Sub(p.Health.At) < interval
 		absent := l.absent(name, p.Health, voters, now.Add(-interval))
 		m.available = m.available && !absent
-		m.Silent = !m.available || p.Health.Outcome == cluster.Failed && (p.Health.Unreachable || p.Health.At.Sub(p.Health.Since) >= interval/silenceShare)
+		m.Missed = p.Health.Outcome == cluster.Failed
+		m.Silent = !m.available || m.Missed && (p.Health.Unreachable || p.Health.At.Sub(p.Health.Since) >= interval/silenceShare)
 		m.Lost = l.missedFor(name, m.available, p.Health, now) >= interval || absent
 		if m.stage = p.Stage; m.stage == cluster.Gone && name != l.self {
 			m.available, m.Silent, m.Lost = false, true, true

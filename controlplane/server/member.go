@@ -139,7 +139,8 @@ func names(m consensus.Membership, ids []consensus.MemberID) (nodes []string) {
 func (m *member) peers() (_ *execution.Peers, err error) {
 	membership := func() consensus.Membership { return m.consensus.Status().Membership }
 	m.Liveness = rollout.NewLiveness(m.settings.NodeID, m.unavailability, membership, m.group.Peers)
-	if m.port, err = forward.New(forward.Config{Self: m.settings.NodeID, Hub: m.hub, Nodes: m.Others, Metrics: m.metrics}); err != nil {
+	m.port, err = forward.New(forward.Config{Self: m.settings.NodeID, Hub: m.hub, Nodes: m.Others, Metrics: m.metrics, Budget: m.budget, Logger: m.log})
+	if err != nil {
 		return nil, err
 	}
 	return execution.NewPeers(m.port)

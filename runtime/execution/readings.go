@@ -126,6 +126,9 @@ func (h *Host) Troubles(domain string) (list []message.Trouble) {
 	if lasted := h.pauses.Draining(domain); lasted >= longWait {
 		add("a change", "has waited "+lasted.Round(time.Second).String()+" for rows to leave")
 	}
+	for peer, rows := range d.config.Peers.port.Silences(domain) {
+		add(fmt.Sprintf("%d row(s)", rows), "have failed, because node '"+peer+"' took them and fell silent; their sources must deliver them again")
+	}
 	for identity, rows := range s.leftOnDisk {
 		if rows > 0 {
 			add(report.Name(identity), fmt.Sprintf("has left %d retained row(s) on the disk; it has another owner now", rows))

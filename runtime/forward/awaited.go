@@ -9,6 +9,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/runtime/ack"
+	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
 )
@@ -22,10 +23,16 @@ const (
 	silencePasses = int(silenceBound / cadence)
 )
 
+// charge returns what each end of a channel keeps to settle the rows of a batch: the sender their shares, and the receiver
+// their outcomes and positions.
+func charge(rows int) int64 { return 1<<10 + 48*int64(rows) }
+
 // awaited holds the shares of the rows that other nodes work on.
 type awaited struct {
 	slots  chan struct{} // holds a value for each batch
 	notify chan struct{}
+	// account has the charges of these batches, and of those that other nodes await from this one.
+	account *budget.Account
 
 	// Shares are resolved outside the lock: that may run code of any node upstream.
 	mu      sync.Mutex
@@ -34,8 +41,8 @@ type awaited struct {
 
 // pending is one registered batch.
 type pending struct {
-	node  string
-	since time.Time
+	node, domain string
+	since        time.Time
 	// place holds a value for the batch.
 	place chan struct{}
 	// epoch is the process that admitted the batch; 0 before.
@@ -75,8 +82,9 @@ func (s *Sender) register(ctx context.Context, shares []ack.Share) (uint64, erro
 		return 0, ack.ErrStopped
 	}
 	number := p.numbers.Add(1)
+	a.account.Add(charge(len(shares)))
 	a.mu.Lock()
-	a.batches[number] = &pending{node: s.channel.Peer, since: time.Now(), place: place, shares: shares, open: len(shares)}
+	a.batches[number] = &pending{node: s.channel.Peer, domain: s.channel.Domain, since: time.Now(), place: place, shares: shares, open: len(shares)}
 	a.mu.Unlock()
 	wake(a.notify)
 	return number, nil
@@ -102,6 +110,7 @@ func (a *awaited) end(number uint64, p *pending, err error, settled []settlement
 		settled = p.settle(row, err, settled)
 	}
 	delete(a.batches, number)
+	a.account.Add(-charge(len(p.shares)))
 	<-p.place
 	return settled
 }
@@ -173,20 +182,29 @@ func (p *Port) sweep() {
 		for _, node := range p.config.Nodes() {
 			present[node.Name] = !node.Lost
 		}
+		failed := map[way]int{}
 		a.fail(func(batch *pending) bool {
 			if batch.epoch == 0 {
 				return false
 			}
 			batch.silent++
 			batch.mute(batch.silent >= mutePasses)
-			return batch.silent >= silencePasses || batch.muted && !present[batch.node]
+			fails := batch.silent >= silencePasses || batch.muted && !present[batch.node]
+			if fails {
+				failed[way{batch.node, batch.domain}] += batch.open
+			}
+			return fails
 		})
+		for to, rows := range failed {
+			p.noteSilence(to, rows)
+		}
 	}
 }
 
 // hear takes a report.
 func (p *Port) hear(_ context.Context, from interconnect.Peer, report *message.Report) (*message.ReportAnswer, error) {
 	a, answer := &p.awaited, &message.ReportAnswer{}
+	p.silences.end(from.Node)
 	// A report for an earlier process must not settle what this one has registered under the same number.
 	find := func(number uint64) *pending {
 		if found := a.batches[number]; found != nil && found.node == from.Node && report.Epoch == p.config.Hub.Epoch() {

@@ -36,6 +36,9 @@
 // After one second without a report, the ACK TIMEOUT of their sources begins to run. After fifteen the rows fail.
 // An emitter therefore holds a row back after one second without an answer. See ack.Standing.
 //
+// Awaited rows count against the memory budget at both ends. While the budget of the Receiver is full, a channel that
+// has such rows there takes no further body.
+//
 // Main types: Port, Channel, Sender, Receiver, Shape.
 //
 // # Rows without a source that a failover loses

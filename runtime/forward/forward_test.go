@@ -16,6 +16,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/message"
+	"nervix/generated/metric"
 	"nervix/generated/operation"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -206,6 +207,59 @@ func TestChannelGoesOnWhileOthersHoldAllPlaces(t *testing.T) {
 			elapse(time.Second)
 			require.True(w, ended(root.Done()) && !root.Failed())
 		}
+	})
+}
+
+func TestAwaitedRowsCountAgainstTheBudget(t *testing.T) {
+	calm(t, func(w *world, a, b *process) {
+		e, s := b.receiver("r", plain), a.sender("r")
+		reserved := func() []int64 { return []int64{a.config.Budget.Reserved(), b.config.Budget.Reserved()} }
+		require.NoError(w, send(w.Context(), s, rowsOf(1)).wait())
+		require.Equal(w, []int64{0, 0}, reserved(), "nobody awaits the row")
+		e.Take()
+		rows, _ := awaitedRows(nil, make([]int64, 1000)...)
+		require.NoError(w, send(w.Context(), s, rows).wait())
+		require.Equal(w, []int64{49_024, 49_024}, reserved())
+		held := e.Take()
+
+		rows, _ = awaitedRows(nil, 2)
+		require.NoError(w, send(w.Context(), s, rows).wait())
+		rows, _ = awaitedRows(nil, 3)
+		ctx, cancel := context.WithTimeout(w.Context(), time.Second)
+		defer cancel()
+		require.Error(w, send(ctx, s, rows).wait(), "the queue is full")
+		e.Take().Acks.Resolve(errUntyped)
+		held.Acks.Resolve(nil)
+		elapse(time.Second)
+		require.Equal(w, []int64{0, 0}, reserved(), "after a success, a failure and a withdrawal")
+	})
+}
+
+func TestFullBudgetHoldsAwaitedRowsBack(t *testing.T) {
+	calm(t, func(w *world, a, b *process) {
+		e, s, others := b.receiver("r", plain), a.sender("r"), b.config.Budget.Open(metric.HoldingState, "d", "others")
+		others.Set(memoryLimit)
+		rows, _ := awaitedRows(nil, 1)
+		require.NoError(w, send(w.Context(), s, rows).wait(), "the channel holds nothing else")
+		e.Take()
+
+		rows, root := awaitedRows(nil, 2)
+		ctx, cancel := context.WithTimeout(w.Context(), time.Minute)
+		defer cancel()
+		require.Error(w, send(ctx, s, rows).wait())
+		require.True(w, root.Failed())
+		require.NotErrorIs(w, root.Err(0), failure.CodeDeliveryIndeterminate)
+
+		rows, _ = awaitedRows(nil, 3)
+		waiting := send(w.Context(), s, rows)
+		elapse(time.Minute)
+		require.False(w, ended(waiting.done))
+		require.Nil(w, e.Take())
+		require.Equal(w, memoryLimit+charge(1), b.config.Budget.Reserved(), "its body is not taken")
+		others.Set(0)
+		elapse(2 * roomPause)
+		require.True(w, ended(waiting.done))
+		require.Equal(w, []int64{3}, idsOf(e.Take()))
 	})
 }
 

@@ -2,8 +2,10 @@ package forward
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
+	"log/slog"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -13,6 +15,7 @@ import (
 	"nervix/generated/message"
 	"nervix/generated/metric"
 	"nervix/generated/operation"
+	"nervix/runtime/budget"
 	"nervix/runtime/interconnect"
 )
 
@@ -39,6 +42,8 @@ type Node struct {
 	Incarnation uint64
 	// Silent tells that its probes keep failing. Lost tells that the cluster goes on without it.
 	Silent, Lost bool
+	// Missed tells that its last probe has failed.
+	Missed bool
 	// Drained tells that it stops, and has ended its domains.
 	Drained bool
 }
@@ -51,6 +56,10 @@ type Config struct {
 	// Nodes lists the other members. It is not called for each batch.
 	Nodes   func() []Node
 	Metrics *metric.Families
+	// Budget counts what awaited rows take at both ends. It may be nil.
+	Budget *budget.Budget
+	// Logger names the nodes whose silence fails rows. Default slog.Default().
+	Logger *slog.Logger
 }
 
 // Port is the end of all channels in one process. It is safe for concurrent use.
@@ -63,6 +72,7 @@ type Port struct {
 	numbers atomic.Uint64
 
 	awaited   awaited
+	silences  silences
 	interests interests
 
 	mu        sync.Mutex
@@ -86,7 +96,8 @@ func Unconnected(self string) *Port {
 // New returns a port that serves on the hub until Close.
 func New(config Config) (*Port, error) {
 	p := Unconnected(config.Self)
-	p.config = config
+	config.Logger = cmp.Or(config.Logger, slog.Default())
+	p.config, p.awaited.account = config, config.Budget.Open(metric.HoldingRelays, metric.None, "rows between nodes")
 	if err := errors.Join(
 		interconnect.HandleDelivery(config.Hub, operation.RelayDelivery, p.take),
 		interconnect.HandleCall(config.Hub, operation.RelayCancellation, p.cancel),

@@ -51,6 +51,8 @@ type Receiver struct {
 
 	moves      atomic.Uint64
 	unreported atomic.Int64
+	// charged is its part of the account of awaited rows.
+	charged atomic.Int64
 }
 
 // arrival is the last batch of a channel. It is the watermark, the grant and the verdict in one.
@@ -61,6 +63,8 @@ type arrival struct {
 	rows  *batch.Batch
 	root  *ack.Root
 	fault error
+	// charge is that of a RECEIVED batch with awaited rows.
+	charge int64
 	// answered is when its sender was last told how it stands.
 	answered time.Time
 }
@@ -73,15 +77,17 @@ func (a *arrival) move(event machine.ArrivalEvent) bool {
 	return allowed
 }
 
-// end fences a batch that is not admitted.
-func (a *arrival) end(event machine.ArrivalEvent, fault error) {
+// end fences the last batch, unless it is admitted.
+func (r *Receiver) end(event machine.ArrivalEvent, fault error) {
+	a := &r.last
 	if a.state.Terminal() || !a.move(event) {
 		return
 	}
 	if a.root != nil {
 		a.root.Abandon(fault)
 	}
-	a.rows, a.root, a.fault = nil, nil, fault
+	r.refund(a.charge)
+	a.rows, a.root, a.fault, a.charge = nil, nil, fault, 0
 }
 
 // NewReceiver returns the receiver of a channel, which takes nothing before Listen. Every admission waits for ready,
@@ -141,7 +147,7 @@ func (r *Receiver) Close() {
 	_ = r.Shut(context.Background()) // an admission waits for a moment only
 	r.turn <- struct{}{}
 	defer func() { <-r.turn }()
-	r.last.end(machine.ArrivalEventCancel, ack.ErrStopped)
+	r.end(machine.ArrivalEventCancel, ack.ErrStopped)
 	r.logs = nil
 }
 
@@ -167,7 +173,16 @@ func (r *Receiver) take(ctx context.Context, from interconnect.Peer, offer *mess
 			verdict.Standing = message.StandingAbsent
 			return nil
 		}
-		if err := r.receive(offer, body); err != nil {
+		var reserved int64
+		if offer.Registration != 0 {
+			// The rows are not counted yet, but each has a time of eight bytes in the body.
+			if reserved = charge(min(body.Length/8, mostRows)); !r.reserve(ctx, reserved, !body.Arrived) {
+				verdict.Standing = message.StandingWaiting
+				return nil
+			}
+		}
+		err := r.receive(offer, body)
+		if r.refund(reserved - r.last.charge); err != nil {
 			return err
 		}
 	}
@@ -178,6 +193,30 @@ func (r *Receiver) take(ctx context.Context, from interconnect.Peer, offer *mess
 	return nil
 }
 
+// roomPause lies between two looks at a memory budget that has no room.
+const roomPause = 10 * time.Millisecond
+
+// reserve charges the budget for a batch, and may wait for room until the context ends. A channel that holds no other
+// batch needs no room: its rows may be those that all the others wait for.
+func (r *Receiver) reserve(ctx context.Context, bytes int64, waits bool) bool {
+	for account := r.port.awaited.account; !account.Take(bytes); {
+		if r.charged.Load() == 0 {
+			account.Add(bytes)
+			break
+		}
+		if !waits || !clock.Sleep(ctx, roomPause) {
+			return false
+		}
+	}
+	r.charged.Add(bytes)
+	return true
+}
+
+func (r *Receiver) refund(bytes int64) {
+	r.charged.Add(-bytes)
+	r.port.awaited.account.Add(-bytes)
+}
+
 // follow makes the batch of an offer the last one. It returns false, with a verdict, for an offer that came too late.
 func (r *Receiver) follow(from interconnect.Peer, offer *message.Offer, verdict *message.Verdict) bool {
 	order := cmp.Or(cmp.Compare(offer.Sender, r.last.sender), cmp.Compare(offer.Sequence, r.last.sequence))
@@ -186,7 +225,7 @@ func (r *Receiver) follow(from interconnect.Peer, offer *message.Offer, verdict 
 		verdict.Standing, verdict.Receiver = message.StandingStranger, 0
 		return false
 	case from.Epoch != r.last.epoch || order > 0:
-		r.last.end(machine.ArrivalEventCancel, ack.ErrStopped)
+		r.end(machine.ArrivalEventCancel, ack.ErrStopped)
 		r.last = arrival{epoch: from.Epoch, sender: offer.Sender, sequence: offer.Sequence, state: machine.ArrivalStateInitial}
 	case order < 0:
 		verdict.Standing, verdict.Fault = message.StandingRefused, faultOf(r.port.refusal(r.channel, "a later one has come"))
@@ -218,7 +257,9 @@ func (r *Receiver) receive(offer *message.Offer, body interconnect.Offer) error 
 		a.root, err = rest.shares(rows, r.landing.Tracker, r.logsOf(offer))
 	}
 	if a.rows = rows; err != nil {
-		a.end(machine.ArrivalEventRefuse, r.port.refusal(r.channel, err.Error()))
+		r.end(machine.ArrivalEventRefuse, r.port.refusal(r.channel, err.Error()))
+	} else if offer.Registration != 0 {
+		a.charge = charge(a.root.Len())
 	}
 	return nil
 }
@@ -252,10 +293,10 @@ func (r *Receiver) admit(ctx context.Context, from interconnect.Peer, registrati
 	case err == nil:
 		r.moves.Add(1)
 		a.move(machine.ArrivalEventAdmit)
-		a.rows, a.root = nil, nil
+		a.rows, a.root, a.charge = nil, nil, 0 // the holding has the charge now
 		r.port.hold(held)
 	case errors.Is(err, failure.CodeConsumerEnded):
-		a.end(machine.ArrivalEventRefuse, err)
+		r.end(machine.ArrivalEventRefuse, err)
 	}
 }
 
@@ -268,7 +309,7 @@ func (r *Receiver) cancel(ctx context.Context, from interconnect.Peer, offer *me
 		return ctx.Err()
 	}
 	if r.follow(from, offer, verdict) {
-		r.last.end(machine.ArrivalEventCancel, ack.ErrStopped)
+		r.end(machine.ArrivalEventCancel, ack.ErrStopped)
 		r.last.tell(verdict)
 	}
 	return nil

@@ -215,6 +215,7 @@ func (p *Port) release(r *reporter, done func(*holding) bool) {
 		delete(r.held, h.registration)
 		h.receiver.moves.Add(1)
 		h.receiver.unreported.Add(-1)
+		h.receiver.refund(charge(h.root.Len()))
 		return true
 	})
 	if len(r.ended) > 0 {

@@ -3,6 +3,7 @@ package forward
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -23,6 +24,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
+	"nervix/runtime/budget"
 	"nervix/runtime/columnar"
 	"nervix/runtime/interconnect"
 	"nervix/runtime/relay"
@@ -53,6 +55,9 @@ type process struct {
 	// frozen holds up whatever lists them, until it is closed.
 	frozen atomic.Pointer[chan struct{}]
 }
+
+// memoryLimit is that of each process.
+const memoryLimit = 1 << 30
 
 var first = message.Stamp{Source: []byte{1}, Revision: 1}
 
@@ -99,7 +104,7 @@ func (w *world) start(name string) *process {
 	})
 	require.NoError(w, err)
 	metrics, _ := metric.New(nil)
-	p.Port, err = New(Config{Self: name, Hub: p.hub, Metrics: metrics, Nodes: func() []Node {
+	p.Port, err = New(Config{Self: name, Hub: p.hub, Metrics: metrics, Budget: budget.New(budget.Config{Limit: memoryLimit}), Logger: slog.New(slog.DiscardHandler), Nodes: func() []Node {
 		p.looks.Add(1)
 		if frozen := p.frozen.Load(); frozen != nil {
 			<-*frozen
