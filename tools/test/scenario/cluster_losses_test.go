@@ -8,6 +8,7 @@ import (
 	"net"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -41,6 +42,8 @@ var hardLosses = []loss{
 // TestNoRecordIsLostWithItsNode sends orders by Kafka and by posts through a deduplicator, a correlator, a reorderer and
 // two windows, while one node after the other is killed, frozen, wiped or cut off. Between the losses, and under the same
 // load, nodes are drained and stopped and steps are altered. Each order is in one result of each window.
+// Every other loss is followed by that of a node that owns nothing. All the time, ticks without a time of their own are posted
+// to all nodes, and each is in one of the aligned seconds.
 // With -partitions the branch has so many, and is split after the first drain.
 func TestNoRecordIsLostWithItsNode(t *testing.T) {
 	c := startCluster(t, localcluster.Config{Namespaces: *namespaces}).in(t, "counted")
@@ -52,13 +55,14 @@ func TestNoRecordIsLostWithItsNode(t *testing.T) {
 	b := startCountingBrokers(t, kfake.ListenFn(func(network, _ string) (net.Listener, error) { return net.Listen(network, brokers+":0") }))
 	graph := strings.Replace(countingGraph, "COMMIT;", `CREATE VHOST site localhost, 127.0.0.1, 10.77.0.1, 10.77.0.2, 10.77.0.3; CREATE ENDPOINT posted ON site PATH '/orders' TYPE HTTP;
 		CREATE INGESTOR posted FROM ENDPOINT posted MODE ACK PARALLEL MAX 100 ACK TIMEOUT 10s ON QUIESCE REJECT RETRY AFTER 1s
-		DECODE USING json TIMESTAMP AT at TO orders $KEYED; COMMIT;`, 1)
+		DECODE USING json TIMESTAMP AT at TO orders $KEYED;`+tickingGraph+"COMMIT;", 1)
 	c.run("CREATE DOMAIN counted;", strings.NewReplacer("TTL 1h", fmt.Sprint("TTL 1h PARTITIONS ", *partitions), "$LOG", b.log.ListenAddrs()[0], "$FAILING", b.failing.ListenAddrs()[0],
 		"$ORDERS", "DOMAIN", "$PAYMENTS", "CONSUMER GROUP payments").Replace(countingClauses.Replace(graph)), "START;")
-	rounds := 0
+	rounds, endTicks := 0, c.startTicks()
 	// disturbed runs a round of orders. disturb may post one of them to nodes that stay.
 	disturbed := func(disturb func(victim *localcluster.Node, post func())) {
-		victim := c.Node(c.owners()[[]string{"deduplicator once", "window_processor counted", "window_processor minutes", "correlator pairs", "ingestor orders"}[rand.IntN(5)]])
+		steps := []string{"deduplicator once", "window_processor counted", "window_processor minutes", "window_processor seconds", "correlator pairs", "ingestor orders"}
+		victim := c.Node(c.owners()[steps[rand.IntN(len(steps))]])
 		others := c.Running(victim)
 		records, bodies := splitRound(rounds)
 		rounds++
@@ -85,7 +89,7 @@ func TestNoRecordIsLostWithItsNode(t *testing.T) {
 				strings.Contains(strings.Join(s.Sections["schedule"], ""), "listeners=node-1,node-2,node-3")
 		})
 	}
-	gaps, lost := map[string][]time.Duration{}, 0
+	gaps, lost, bare := map[string][]time.Duration{}, 0, 0
 	for end := time.Now().Add(*lossesFor); lost < *losses || time.Now().Before(end); lost++ {
 		way := ways[lost%len(ways)]
 		disturbed(func(victim *localcluster.Node, post func()) {
@@ -99,10 +103,16 @@ func TestNoRecordIsLostWithItsNode(t *testing.T) {
 			}
 			c.must(way.end(victim))
 		})
+		if lost%2 == 1 {
+			bare++
+			disturbed(func(victim *localcluster.Node, _ func()) { c.loseBare(victim, ways[bare%len(ways)]) })
+		}
 		if lost%3 == 2 {
 			disturbed(func(victim *localcluster.Node, _ func()) { c.changeAsPlanned(victim, lost/3) })
 		}
 	}
+	ticks := endTicks()
+	c.allow(2 * patience)
 	// An order of the next day closes the last minutes, and stays in its own.
 	last := orderRecord("orders", 100_000+rounds*ordersPerRound, 0)
 	c.must(b.writer.ProduceSync(c.ctx, last).FirstErr())
@@ -110,12 +120,62 @@ func TestNoRecordIsLostWithItsNode(t *testing.T) {
 	c.must(err)
 	orders := rounds * ordersPerRound
 	want := windowSums{orders, orders * (orders - 1) / 2}
-	require.Equal(t, map[string]windowSums{"counted": want, "minutes": want}, c.awaitSums(b, orders, "counted", "minutes"))
-	t.Logf("%d losses, %d planned changes, %d orders", lost, rounds-lost, orders)
+	c.awaitSums(b, ticks, "seconds")
+	require.Equal(t, map[string]windowSums{"counted": want, "minutes": want, "seconds": {ticks, ticks * (ticks - 1) / 2}}, c.awaitSums(b, orders, "counted", "minutes"))
+	t.Logf("%d losses of owners, %d of nodes that own nothing, %d planned changes, %d orders, %d ticks", lost, bare, rounds-lost-bare, orders, ticks)
 	for way, times := range gaps {
 		slices.Sort(times)
 		t.Logf("%s: the next post is answered 200 after %s, at most %s", way, times[len(times)/2], times[len(times)-1])
 	}
+}
+
+// tickingGraph sums posts by the second of their arrival.
+const tickingGraph = `CREATE ENDPOINT ticks ON site PATH '/ticks' TYPE HTTP;
+CREATE RELAY ticks SCHEMA row BRANCHED BY by_tenant;
+CREATE RELAY fresh_ticks SCHEMA row BRANCHED BY by_tenant;
+CREATE INGESTOR ticks FROM ENDPOINT ticks MODE ACK PARALLEL MAX 100 ACK TIMEOUT 10s ON QUIESCE REJECT RETRY AFTER 1s DECODE USING json TO ticks $KEYED;
+CREATE DEDUPLICATOR tick_once FROM ticks DEDUPLICATE ON input.id MAX TIME 1h BRANCHED BY by_tenant TO fresh_ticks INHERIT ALL $FLUSH;
+CREATE WINDOW PROCESSOR seconds FROM fresh_ticks WIDTH 1s DURATION STEP 1s DURATION ALIGNED BRANCHED BY by_tenant TO totals SET kind = 'seconds', $SUMS;`
+
+// startTicks posts to all nodes in turn over four connections, so that some posts wait at a node that is lost. end returns their number.
+func (c *running) startTicks() (end func() int) {
+	var ticks atomic.Int64
+	var ending atomic.Bool
+	var waits []func()
+	for range 4 {
+		sender := &localcluster.Sender{Nodes: c.Nodes}
+		waits = append(waits, c.meanwhile(func(ctx context.Context) error {
+			for ; !ending.Load(); <-time.After(rand.N(400 * time.Millisecond)) {
+				id := int(ticks.Add(1) - 1)
+				if _, err := sender.Post(ctx, "/ticks", orderRecord("", id, id%2).Value); err != nil {
+					return err
+				}
+			}
+			return nil
+		}))
+	}
+	return func() int {
+		ending.Store(true)
+		for _, wait := range waits {
+			wait()
+		}
+		return int(ticks.Load())
+	}
+}
+
+// loseBare moves all steps off a node, and takes it away until windows have closed without it.
+func (c *running) loseBare(n *localcluster.Node, way loss) {
+	c.t.Logf("%s: %s owns nothing and is %s", time.Now().UTC().Format(time.TimeOnly), n.Name, way.name)
+	c.run("DRAIN NODE " + n.Name + ";")
+	witness := c.Running(n)[0]
+	c.must(way.begin(n))
+	c.shows(witness, "two listeners", func(s localcluster.Status) bool {
+		return !strings.Contains(strings.Join(s.Sections["schedule"], ""), "listeners=node-1,node-2,node-3")
+	})
+	<-time.After(rand.N(2 * time.Second))
+	c.must(way.end(n))
+	c.startAll()
+	c.run("UNCORDON NODE " + n.Name + ";")
 }
 
 // changeAsPlanned does what operators do, one thing after the other.
