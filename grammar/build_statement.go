@@ -223,7 +223,7 @@ var (
 func (b *builder) start(tree nspl.IStartDomainContext) statement.Statement {
 	at := tree.StartAt()
 	if at == nil {
-		return &statement.StartDomain{}
+		return &statement.StartDomain{Resume: tree.RESUME() != nil}
 	}
 	b.mark("at", at)
 	point := &statement.StartPoint{Now: at.NOW() != nil, Rate: 1}

@@ -38,6 +38,10 @@ func TestDefaultsStayAsReleased(t *testing.T) {
 		source("RABBITMQ q QUEUE q [MODE ACK SEQUENTIAL" + waits + " ON QUIESCE SUSPEND]"),
 		source("ENDPOINT e [" + parallel + " ACK TIMEOUT 30s ON QUIESCE REJECT RETRY AFTER 1s]"),
 		source("NATS n SUBJECT s QUEUE GROUP g [INSTANCES 1 MODE NO_ACK SEQUENTIAL" + buffer + "]"),
+		source("ENDPOINT e MODE NO_ACK [SEQUENTIAL]"),
+		source("ZEROMQ z MODE NO_ACK [SEQUENTIAL]"),
+		source("KAFKA k TOPIC t OFFSET BY DOMAIN MODE NO_ACK [PARALLEL]"),
+		source("MQTT m TOPIC t MODE NO_ACK [PARALLEL]"),
 		source("REDIS PUBSUB r CHANNEL c [MODE NO_ACK SEQUENTIAL" + buffer + "]"),
 		source("HTTP h EVERY 1s [ON QUIESCE SUSPEND]"),
 		"CREATE INGESTOR i FROM CLIENT SCHEMA s [" + parallel + waits + " ON QUIESCE SUSPEND] TO r UNBRANCHED",
@@ -65,6 +69,18 @@ func TestDefaultsStayAsReleased(t *testing.T) {
 		}
 		full := strings.NewReplacer("[", "", "]", "").Replace(text)
 		require.Equal(t, rendered(t, full), rendered(t, short), short)
+	}
+}
+
+func TestNoAckMayBeTwoWords(t *testing.T) {
+	for _, text := range []string{
+		"CREATE INGESTOR no FROM ENDPOINT '/no' MODE NO ACK DECODE JSON (no I64) INTO no WHERE no > 0",
+		"CREATE INGESTOR i FROM KAFKA k TOPIC no OFFSET BY DOMAIN MODE NO ACK PARALLEL DECODE USING c INTO r",
+		"CREATE INGESTOR i FROM MQTT m TOPIC t SESSION CLEAN MODE NO ACK SEQUENTIAL DECODE USING c INTO r",
+		"CREATE EMITTER e FROM r TO NATS n SUBJECT s MODE NO ACK ENCODE JSON",
+		"ALTER EMITTER e SET MODE NO ACK",
+	} {
+		require.Equal(t, rendered(t, strings.Replace(text, "NO ACK", "NO_ACK", 1)), rendered(t, text))
 	}
 }
 

@@ -96,7 +96,7 @@ func (renderer) VisitCreateUser(s *statement.CreateUser) string {
 // VisitStartDomain renders START; the usual rate is not printed.
 func (renderer) VisitStartDomain(s *statement.StartDomain) string {
 	if s.At == nil {
-		return "START"
+		return "START" + when(s.Resume, " RESUME")
 	}
 	at := "NOW"
 	if !s.At.Now {

@@ -225,6 +225,7 @@ func expressStatement(t *rapid.T, s statement.Statement) bool {
 		}
 	case *statement.StartDomain:
 		if s.At != nil {
+			s.Resume = false
 			expressPoint(s.At)
 		}
 	case *statement.DescribeRelocation:

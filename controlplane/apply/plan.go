@@ -34,6 +34,8 @@ type Plan struct {
 	target *registry.Graph
 	// makers has the statement that makes each model of the target.
 	makers map[model.Key]*grammar.Parsed
+	// emptied counts the last of the discards, which only the START causes.
+	emptied int
 }
 
 // NewPlan compares. It fails with the mistakes of the models, failure.UnknownDomain or failure.NotApplicable.
@@ -156,16 +158,30 @@ func (p *Plan) planUnused(f *File, target *registry.Graph) {
 // planLifecycle starts last and stops first. A file that says neither leaves the domain as it is.
 func (p *Plan) planLifecycle(wanted statement.Statement) {
 	change := document.Change{Kind: "domain", Name: p.Difference.Domain}
-	switch _, starts := wanted.(*statement.StartDomain); {
+	switch start, starts := wanted.(*statement.StartDomain); {
 	case wanted == nil || starts == p.Present.running:
 		return
 	case starts:
 		change.Action, p.Transaction = document.ActionStart, append(p.Transaction, wanted)
+		change.Note = p.assessStart(start)
 	default:
 		change.Action, p.Transaction = document.ActionStop, slices.Insert(p.Transaction, 0, wanted)
 		p.Difference.Level, p.Difference.Paused = model.LevelDomainPause.String(), nil
 	}
 	p.show(change)
+}
+
+// Resumable reports whether the plan starts the domain in a way that empties materialized relays, and Resume can prevent that.
+func (p *Plan) Resumable() bool {
+	return p.emptied > 0 && p.file.lifecycle.(*statement.StartDomain).At == nil
+}
+
+// Resume makes a resumable plan end with START RESUME.
+func (p *Plan) Resume() {
+	d, start := &p.Difference, &statement.StartDomain{Resume: true}
+	d.Discards, p.emptied = d.Discards[:len(d.Discards)-p.emptied], 0
+	p.Transaction[len(p.Transaction)-1] = start
+	d.Changes[len(d.Changes)-1].Note = p.assessStart(start)
 }
 
 func (p *Plan) show(change document.Change) {

@@ -13,6 +13,7 @@ import (
 	"nervix/controlplane/registry"
 	"nervix/generated/document"
 	"nervix/generated/model"
+	"nervix/generated/statement"
 	"nervix/grammar"
 	"nervix/grammar/format"
 )
@@ -43,6 +44,24 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
 			d.Changes[at].Note = "open windows keep their rows, in which a new argument is null"
 		}
 	}
+}
+
+// assessStart notes the relays that a START empties and no change ends anyway, and returns the note of that START.
+func (p *Plan) assessStart(start *statement.StartDomain) string {
+	d := &p.Difference
+	if start.Resume {
+		return "START RESUME keeps the rows of materialized relays"
+	}
+	for _, relay := range quiesce.Emptied(p.Present.graph, p.target) {
+		if discard := (document.Discard{Key: diagram.Key(relay)}); !slices.Contains(d.Discards, discard) {
+			d.Discards = append(d.Discards, discard)
+			p.emptied++
+		}
+	}
+	if p.emptied == 0 {
+		return ""
+	}
+	return "START empties materialized relays, unlike START RESUME"
 }
 
 // changeOf compares the definitions of a model. One that is created or dropped has nil on one side.

@@ -383,7 +383,7 @@ func (c *cut) fetchPlace(ctx context.Context, p place, number int) ([]archive.Pl
 		return nil, err
 	}
 	d, _ := c.view.Domain(c.domain)
-	meaning, counts := holdings.Renamed(p.Place, piece.Fingerprint, d.Record.StartVersion, p.strandings(), 0)
+	meaning, counts := holdings.Renamed(p.Place, piece.Fingerprint, d.Record.StartVersion, d.Record.Resumes, p.strandings(), 0)
 	if !counts || len(piece.Sections) == 0 {
 		return nil, nil
 	}

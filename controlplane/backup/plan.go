@@ -222,7 +222,7 @@ func (p *Plan) advise(d *domainPlan) {
 		p.warn("domain '%s' was stopped at its cut, and stays so", name)
 	}
 	if !d.resumes && slices.ContainsFunc(slices.Collect(maps.Keys(d.states)), func(key model.Key) bool { return key.Kind == model.KindRelay }) {
-		p.warn("START of domain '%s' empties its materialized relays; only RESUME keeps their rows", name)
+		p.warn("START of domain '%s' empties its materialized relays; START RESUME keeps their rows", name)
 	}
 	if len(d.states) > 0 {
 		for _, g := range d.from.Groups {

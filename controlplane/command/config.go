@@ -12,6 +12,7 @@ import (
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/generated/metric"
+	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/setting"
 )
@@ -48,6 +49,8 @@ type Config struct {
 	Audit *audit.Log
 	// Archives carries a BACKUP or RESTORE to its result. Nil executes neither.
 	Archives func(context.Context, Leader, *record.Execution) (record.Outcome, error)
+	// Retained counts the rows in the state of each part of a domain. Default: none are known.
+	Retained func(ctx context.Context, domain string) func(model.Key) int
 	// Writable fails while the store takes no changes. New commands are refused with its error; admitted
 	// ones go on. Default: never.
 	Writable func() error

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 
 	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/registry"
@@ -128,6 +129,7 @@ func (r *stepRun) givenUp(e *record.Execution) error {
 // apply pauses, records the effect unless it is durable already, installs it and ends the pause.
 func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
 	before, _ := r.service.View().Domain(r.domain) // nil for CREATE DOMAIN, which pauses and rebuilds nothing
+	emptied := r.emptied(ctx)
 	if machine.StepState(r.step.State) == machine.StepStateUnattempted {
 		if _, err := r.service.awaitRoutes(ctx, r.step.Effect); err != nil {
 			return false, err
@@ -150,6 +152,7 @@ func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
 			return stale, cmp.Or(r.stopped(ctx, machine.EngagementEventRefused), unpublished(ctx, r.domain, r.step, err))
 		}
 	}
+	r.notes = append(r.notes, emptied...)
 	widened, cause := r.install(ctx)
 	r.notes = append(r.notes, r.handovers(ctx, widened)...)
 	if widened && before != nil {
@@ -161,6 +164,26 @@ func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
 		return false, cmp.Or(r.stopped(ctx, machine.EngagementEventTimedOut), cause)
 	}
 	return false, r.stopped(ctx, machine.EngagementEventConfirmed)
+}
+
+// emptied returns the notes that name the relays whose rows a START ends. They can be counted only before it is recorded.
+func (r *stepRun) emptied(ctx context.Context) (notes []string) {
+	relays := r.step.Impact.Purged
+	if r.step.Impact.Kind != record.StepKindLifecycle || len(relays) == 0 {
+		return nil
+	}
+	retained := func(model.Key) int { return 0 }
+	if count := r.service.config.Retained; count != nil && machine.StepState(r.step.State) == machine.StepStateUnattempted {
+		retained = count(ctx, r.domain)
+	}
+	for _, key := range relays {
+		note := "emptied materialized relay '" + key.Name + "'"
+		if rows := retained(key); rows > 0 {
+			note += fmt.Sprintf(", which had %d row(s); START RESUME would have kept them", rows)
+		}
+		notes = append(notes, note)
+	}
+	return notes
 }
 
 // finish records the end of the step. A change that paused nothing and whose certificates a listener

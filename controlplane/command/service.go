@@ -139,6 +139,9 @@ func (s *Service) fresh(ctx context.Context, r *Request, e *record.Execution) (*
 	if err := s.View().Timely(e.Reference, s.now()); err != nil {
 		return nil, err
 	}
+	if start, is := r.Statement.(*statement.StartDomain); is && start.Resume && !s.View().Raised() {
+		return nil, s.View().Require("START RESUME") // The log would refuse it too, but by the name of a field.
+	}
 	if err := s.config.Writable(); err != nil {
 		return nil, err
 	}

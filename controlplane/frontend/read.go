@@ -231,6 +231,20 @@ func find(subject *inspect.Subject, key model.Key) (model.Model, error) {
 	return nil, &failure.UnknownModel{Kind: key.Kind.Text(), Model: key.Name, Domain: subject.Graph.Domain(), Place: failure.AtPath("key.name")}
 }
 
+// Retained counts the rows in the state of each part of a domain, on all nodes that answer. A domain that is not
+// installed has none, because its repair must not depend on the counts.
+func (s *Server) Retained(ctx context.Context, domain string) func(model.Key) int {
+	subject, err := s.installed(ctx, domain)
+	if err != nil || subject.Snapshot == nil {
+		return func(model.Key) int { return 0 }
+	}
+	subject.Elsewhere = s.survey(ctx, domain)
+	return func(key model.Key) int {
+		all, _ := subject.Inspect(planner.Identity(key))
+		return all.Retained
+	}
+}
+
 // describeTransaction answers DESCRIBE TRANSACTION, beside the session's transaction or not.
 func (c *conversation) describeTransaction(ctx context.Context, s *statement.DescribeTransaction) (wire.Result, error) {
 	inspection, err := c.server.Commands.Inspect(ctx, c.caller(), s.Transaction, s.Operation)
@@ -240,16 +254,7 @@ func (c *conversation) describeTransaction(ctx context.Context, s *statement.Des
 	if err := access.Require(c.server.Commands.View(), c.peer.User, s.Form(), statement.RightRead, inspection.Domain); err != nil {
 		return wire.Result{}, c.denied(inspection.Domain, s, err)
 	}
-	// A repair can be described without the counts.
-	retained := func(model.Key) int { return 0 }
-	if subject, err := c.server.installed(ctx, inspection.Domain); err == nil && subject.Snapshot != nil {
-		subject.Elsewhere = c.server.survey(ctx, inspection.Domain)
-		retained = func(key model.Key) int {
-			all, _ := subject.Inspect(planner.Identity(key))
-			return all.Retained
-		}
-	}
-	inspection.CountDiscards(retained)
+	inspection.CountDiscards(c.server.Retained(ctx, inspection.Domain))
 	document, err := inspection.JSON()
 	if err != nil {
 		return wire.Result{}, err

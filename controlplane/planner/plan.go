@@ -49,7 +49,7 @@ func PlanUndivided(schedule *record.DomainSchedule, clusterRevision uint64, pred
 	planned := &revision.ExecutionRevision{
 		Domain: schedule.Domain, PredecessorDigest: predecessor, ClusterRevision: clusterRevision,
 		Mode: mode(schedule.Status), StartVersion: schedule.StartVersion, Origin: sourceOrigin(schedule.Origin),
-		Clock: domainClock(schedule.Clock),
+		Clock: domainClock(schedule.Clock), Resumes: schedule.Resumes,
 	}
 	p.tables.all()
 	if planned.Nodes, err = p.nodes(); err != nil {

@@ -118,6 +118,22 @@ func Nodes(graph *registry.Graph) []model.Key {
 	return slices.DeleteFunc(graph.Keys(), func(key model.Key) bool { return !registry.IsNode(key.Kind) })
 }
 
+// Emptied lists the relays whose rows a START without RESUME ends, for a domain that stopped with one graph and starts with another.
+func Emptied(stopped, started *registry.Graph) []model.Key {
+	keeps := func(graph *registry.Graph, key model.Key) bool {
+		found, _ := graph.Find(key)
+		relay, is := found.(*model.Relay)
+		return is && relay.Materialized
+	}
+	var emptied []model.Key
+	for _, key := range stopped.Keys() {
+		if keeps(stopped, key) && keeps(started, key) {
+			emptied = append(emptied, key)
+		}
+	}
+	return emptied
+}
+
 // activate tells what installing the candidate does to the nodes.
 func (r *Result) activate(candidate *registry.Graph, moved []model.Key) {
 	if r.Level == model.LevelDomainPause {

@@ -29,6 +29,7 @@ import (
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/metric"
+	"nervix/generated/model"
 	"nervix/generated/setting"
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
@@ -291,6 +292,7 @@ func (s *Server) assemble(password string) (err error) {
 		return err
 	}
 	c.commands.Metrics, c.commands.Logger, c.commands.Archives = s.metrics, s.log, s.executeArchival
+	c.commands.Retained = func(ctx context.Context, domain string) func(model.Key) int { return s.frontend.Retained(ctx, domain) }
 	s.commands = command.New(adjusted(hooks.Commands, c.commands))
 
 	s.frontend = &frontend.Server{

@@ -81,6 +81,10 @@ func (e *effects) VisitLifecycleChange(c *record.LifecycleChange) error {
 	r.Clock = nil
 	if c.To == record.LifecycleStart {
 		r.StartVersion++
+		r.Resumes++
+		if !c.Resume {
+			r.Resumes = 0
+		}
 		setClock(r, c.At, e.at*int64(time.Millisecond))
 	}
 	r.Revision, r.Nodes = e.change(), c.Nodes

@@ -227,7 +227,7 @@ func newDomain(r *record.Domain, models []model.Model) *Domain {
 		Record: r,
 		Schedule: &record.DomainSchedule{
 			Domain: r.Name, Status: r.Status, StartVersion: r.StartVersion, Clock: r.Clock, Origin: r.Origin,
-			Models: models, Nodes: r.Nodes,
+			Models: models, Nodes: r.Nodes, Resumes: r.Resumes,
 		},
 		graph: sync.OnceValues(func() (*registry.Graph, error) { return registry.NewGraph(r.Name, models) }),
 	}

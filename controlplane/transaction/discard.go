@@ -1,8 +1,11 @@
 package transaction
 
 import (
+	"slices"
+
 	"nervix/controlplane/planner"
 	"nervix/controlplane/quiesce"
+	"nervix/controlplane/registry"
 	"nervix/generated/model"
 )
 
@@ -15,11 +18,12 @@ type Discard struct {
 // CountDiscards fills in Ended, and Discards and Incomplete from the rows that each node retains. Those change with every record, so they are
 // no part of the plan or of its basis.
 func (r *Inspection) CountDiscards(retained func(model.Key) int) {
-	if len(r.changes) == 0 {
-		return
+	keys := slices.Compact(slices.SortedFunc(slices.Values(r.emptied), registry.CompareKeys))
+	if len(r.changes) > 0 {
+		keys = r.changes[0].Base.Keys()
 	}
-	for _, key := range r.changes[0].Base.Keys() {
-		rows, ends, nulls := retained(key), false, false
+	for _, key := range keys {
+		rows, ends, nulls := retained(key), slices.Contains(r.emptied, key), false
 		for _, change := range r.changes {
 			before, _ := change.Base.Find(key)
 			after, _ := change.Candidate.Find(key)

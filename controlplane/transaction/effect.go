@@ -27,22 +27,27 @@ func (s effectStep) VisitStartDomain(m *statement.StartDomain) error {
 	if err := s.executable(s.graph); err != nil {
 		return err
 	}
-	return s.lifecycle(record.LifecycleStart, m.At)
+	return s.lifecycle(record.LifecycleStart, *m)
 }
 
 // VisitStopDomain plans STOP.
 func (s effectStep) VisitStopDomain(*statement.StopDomain) error {
-	return s.lifecycle(record.LifecycleStop, nil)
+	return s.lifecycle(record.LifecycleStop, statement.StartDomain{})
 }
 
-func (s effectStep) lifecycle(to record.Lifecycle, point *statement.StartPoint) error {
-	change, next, err := planLifecycle(s.domain, s.graph, s.schedule, to, point, s.members())
+func (s effectStep) lifecycle(to record.Lifecycle, how statement.StartDomain) error {
+	change, next, err := planLifecycle(s.domain, s.graph, s.schedule, to, how.At, s.members())
 	if err != nil {
 		return err
 	}
 	step := Step{First: s.at, Last: s.at, Effect: change, Level: model.LevelDynamic, Kind: record.StepKindLifecycle, Subject: to.String()}
-	if to == record.LifecycleStop {
+	switch {
+	case to == record.LifecycleStop:
 		step.Level = model.LevelDomainPause
+	case how.Resume:
+		change.Resume = true
+	case s.domain.StartVersion > 0:
+		step.emptied = quiesce.Emptied(s.stored, s.graph)
 	}
 	s.found(&step, s.graph, topology.Operation{Number: uint32(s.at + 1)})
 	s.plan.Steps = append(s.plan.Steps, step)

@@ -102,7 +102,7 @@ func (s *Step) lifecycle(impact *record.Impact) {
 	}
 	nodes := quiesce.Nodes(s.graphs.Base)
 	if s.Level == model.LevelDynamic {
-		impact.Activated = nodes
+		impact.Activated, impact.Purged = nodes, s.emptied
 		return
 	}
 	impact.Paused, impact.Flushed = nodes, nodes

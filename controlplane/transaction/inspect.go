@@ -42,11 +42,12 @@ type Inspection struct {
 	Faults []record.Fault
 	// Discards are empty until CountDiscards, which reads the changes of a complete plan of an open transaction.
 	Discards []Discard
-	// Ended are the dropped or changed nodes whose state ends, whatever it holds.
+	// Ended are the nodes whose state a change or a START ends, whatever it holds.
 	Ended []model.Key
 	// Incomplete are rows that stay, and are null in a new argument of their window or in a column that replaces another.
 	Incomplete []Discard
 	changes    []*topology.Step
+	emptied    []model.Key
 }
 
 // OperationReport is what one operation contributes.
@@ -120,6 +121,7 @@ func (r *Inspection) plan(in Inputs, t *record.Transaction) error {
 		if s := &plan.Steps[i]; r.Complete && s.Change != nil && s.graphs != nil {
 			r.changes = append(r.changes, s.graphs)
 		}
+		r.emptied = append(r.emptied, plan.Steps[i].emptied...)
 	}
 	report, err := plan.Report()
 	if err != nil {

@@ -102,6 +102,10 @@ func Summarize(s statement.Statement) (string, *model.Key) {
 		return s.Form() + " " + s.Name, nil
 	case *statement.DropResource:
 		return s.Form() + " " + s.Name, nil
+	case *statement.StartDomain:
+		if s.Resume {
+			return s.Form() + " RESUME", nil
+		}
 	case *statement.AlterDomain:
 		return s.Form() + " SET PLACEMENT " + s.Placement.Text(), nil
 	}

@@ -72,6 +72,8 @@ type Step struct {
 	graphs *topology.Step
 	// owners is the schedule that the step finds.
 	owners *record.DomainSchedule
+	// emptied are the relays whose rows a START ends.
+	emptied []model.Key
 }
 
 // Complete adds to the result of the last statement of a step what its change pauses.
@@ -115,7 +117,7 @@ func simulate(in Inputs, domain string) (*simulation, error) {
 		return nil, err
 	}
 	s := &simulation{
-		in: in, domain: d.Record, graph: graph, schedule: d.Schedule,
+		in: in, domain: d.Record, stored: graph, graph: graph, schedule: d.Schedule,
 		resources: in.View.Resources(domain),
 		plan:      &Plan{Domain: domain, Base: d.Record.Revision, Intakes: in.View.IntakeRevision, Basis: basis(in, d)},
 	}
@@ -170,6 +172,8 @@ type simulation struct {
 	domain   *record.Domain
 	graph    *registry.Graph
 	schedule *record.DomainSchedule
+	// stored is the graph before the first statement.
+	stored *registry.Graph
 	// resources has the number of versions of every resource.
 	resources registry.Resources
 }

@@ -275,7 +275,7 @@ type Figures struct {
 	GeneralErrors uint64 `json:"general_errors"`
 	// WaitingRows: rows that it has yet to pass on. Null on a node of release 2.
 	WaitingRows *uint64 `json:"waiting_rows"`
-	// RetainedRows: rows in its state.
+	// RetainedRows: rows in its state, also those of a materialized relay.
 	RetainedRows uint64 `json:"retained_rows"`
 }
 
@@ -612,7 +612,7 @@ type Report struct {
 	Pauses Impact `json:"pauses"`
 	// Discards: retained rows that end.
 	Discards List[RetainedRows] `json:"discards,omitempty"`
-	// Ended: the dropped or changed parts whose state ends, also where that is keys, offsets or
+	// Ended: the parts whose state a change or a START ends, also where that is keys, offsets or
 	// nothing yet.
 	Ended List[Key] `json:"state_ended,omitempty"`
 	// Incomplete: retained rows that lack a new value.

@@ -66,10 +66,10 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "", "", "", "", "", "", "'{'", "'}'", "'['", "']'",
-		"'('", "')'", "','", "';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='",
-		"'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'",
-		"'||'",
+		"", "", "", "", "", "", "", "", "", "", "", "", "'{'", "'}'", "'['",
+		"']'", "'('", "')'", "','", "';'", "'::'", "':'", "'.'", "'-'", "'='",
+		"'!='", "'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='",
+		"'<>'", "'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -125,15 +125,16 @@ func nspllexerLexerInit() {
 		"REVOKE", "TOKEN", "TOKENS", "USERS", "MODELS", "REBALANCE", "ROTO_0_13",
 		"CURSOR", "NEWER", "NEXT", "PAGE", "STREAM", "COMPRESSION", "FOLDER",
 		"GZIP", "LINES", "NONE", "PARQUET", "PARTITION", "SNAPPY", "ZSTD", "GRAPH",
-		"TRAFFIC", "ERRORS", "INSTANCE", "PARTITIONS", "PER", "CASE", "WHEN",
-		"THEN", "ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE",
-		"UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64",
-		"FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED",
-		"SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
-		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
-		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
-		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL",
-		"LESS_OR_GREATER", "DOUBLE_BAR", "UNKNOWN",
+		"TRAFFIC", "ERRORS", "INSTANCE", "PARTITIONS", "PER", "NO", "CASE",
+		"WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT",
+		"RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32",
+		"UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL",
+		"QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE",
+		"LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS", "RIGHT_PARENTHESIS",
+		"COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT", "MINUS", "EQUAL",
+		"NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL", "LESS_OR_EQUAL",
+		"PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL", "LESS_OR_GREATER",
+		"DOUBLE_BAR", "UNKNOWN",
 	}
 	staticData.RuleNames = []string{
 		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
@@ -145,7 +146,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 444, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 445, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -164,11 +165,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 413, 3, 414, 5, 415, 7, 416, 9, 417, 11, 418,
-		13, 419, 15, 420, 17, 421, 19, 422, 21, 423, 23, 424, 25, 425, 27, 426,
-		29, 427, 31, 428, 33, 429, 35, 430, 37, 431, 39, 432, 41, 433, 43, 434,
-		45, 435, 47, 436, 49, 437, 51, 438, 53, 439, 55, 440, 57, 441, 59, 442,
-		61, 443, 63, 444, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 414, 3, 415, 5, 416, 7, 417, 9, 418, 11, 419,
+		13, 420, 15, 421, 17, 422, 19, 423, 21, 424, 23, 425, 25, 426, 27, 427,
+		29, 428, 31, 429, 33, 430, 35, 431, 37, 432, 39, 433, 41, 434, 43, 435,
+		45, 436, 47, 437, 49, 438, 51, 439, 53, 440, 55, 441, 57, 442, 59, 443,
+		61, 444, 63, 445, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -665,58 +666,59 @@ const (
 	NsplLexerINSTANCE          = 390
 	NsplLexerPARTITIONS        = 391
 	NsplLexerPER               = 392
-	NsplLexerCASE              = 393
-	NsplLexerWHEN              = 394
-	NsplLexerTHEN              = 395
-	NsplLexerELSE              = 396
-	NsplLexerEND               = 397
-	NsplLexerINPUT             = 398
-	NsplLexerMETADATA          = 399
-	NsplLexerPARTIAL_OUTPUT    = 400
-	NsplLexerRELAY_STATE       = 401
-	NsplLexerUINT8             = 402
-	NsplLexerINT8              = 403
-	NsplLexerUINT16            = 404
-	NsplLexerINT16             = 405
-	NsplLexerUINT32            = 406
-	NsplLexerINT32             = 407
-	NsplLexerUINT64            = 408
-	NsplLexerINT64             = 409
-	NsplLexerFLOAT32           = 410
-	NsplLexerFLOAT64           = 411
-	NsplLexerUTF8              = 412
-	NsplLexerWORD              = 413
-	NsplLexerNUMERAL           = 414
-	NsplLexerQUOTED            = 415
-	NsplLexerDOLLAR_QUOTED     = 416
-	NsplLexerSPACE             = 417
-	NsplLexerCOMMENT           = 418
-	NsplLexerLEFT_BRACE        = 419
-	NsplLexerRIGHT_BRACE       = 420
-	NsplLexerLEFT_BRACKET      = 421
-	NsplLexerRIGHT_BRACKET     = 422
-	NsplLexerLEFT_PARENTHESIS  = 423
-	NsplLexerRIGHT_PARENTHESIS = 424
-	NsplLexerCOMMA             = 425
-	NsplLexerSEMICOLON         = 426
-	NsplLexerSCOPE_MARK        = 427
-	NsplLexerCOLON             = 428
-	NsplLexerDOT               = 429
-	NsplLexerMINUS             = 430
-	NsplLexerEQUAL             = 431
-	NsplLexerNOT_EQUAL         = 432
-	NsplLexerGREATER           = 433
-	NsplLexerLESS              = 434
-	NsplLexerGREATER_OR_EQUAL  = 435
-	NsplLexerLESS_OR_EQUAL     = 436
-	NsplLexerPLUS              = 437
-	NsplLexerSTAR              = 438
-	NsplLexerSLASH             = 439
-	NsplLexerPERCENT           = 440
-	NsplLexerDOUBLE_EQUAL      = 441
-	NsplLexerLESS_OR_GREATER   = 442
-	NsplLexerDOUBLE_BAR        = 443
-	NsplLexerUNKNOWN           = 444
+	NsplLexerNO                = 393
+	NsplLexerCASE              = 394
+	NsplLexerWHEN              = 395
+	NsplLexerTHEN              = 396
+	NsplLexerELSE              = 397
+	NsplLexerEND               = 398
+	NsplLexerINPUT             = 399
+	NsplLexerMETADATA          = 400
+	NsplLexerPARTIAL_OUTPUT    = 401
+	NsplLexerRELAY_STATE       = 402
+	NsplLexerUINT8             = 403
+	NsplLexerINT8              = 404
+	NsplLexerUINT16            = 405
+	NsplLexerINT16             = 406
+	NsplLexerUINT32            = 407
+	NsplLexerINT32             = 408
+	NsplLexerUINT64            = 409
+	NsplLexerINT64             = 410
+	NsplLexerFLOAT32           = 411
+	NsplLexerFLOAT64           = 412
+	NsplLexerUTF8              = 413
+	NsplLexerWORD              = 414
+	NsplLexerNUMERAL           = 415
+	NsplLexerQUOTED            = 416
+	NsplLexerDOLLAR_QUOTED     = 417
+	NsplLexerSPACE             = 418
+	NsplLexerCOMMENT           = 419
+	NsplLexerLEFT_BRACE        = 420
+	NsplLexerRIGHT_BRACE       = 421
+	NsplLexerLEFT_BRACKET      = 422
+	NsplLexerRIGHT_BRACKET     = 423
+	NsplLexerLEFT_PARENTHESIS  = 424
+	NsplLexerRIGHT_PARENTHESIS = 425
+	NsplLexerCOMMA             = 426
+	NsplLexerSEMICOLON         = 427
+	NsplLexerSCOPE_MARK        = 428
+	NsplLexerCOLON             = 429
+	NsplLexerDOT               = 430
+	NsplLexerMINUS             = 431
+	NsplLexerEQUAL             = 432
+	NsplLexerNOT_EQUAL         = 433
+	NsplLexerGREATER           = 434
+	NsplLexerLESS              = 435
+	NsplLexerGREATER_OR_EQUAL  = 436
+	NsplLexerLESS_OR_EQUAL     = 437
+	NsplLexerPLUS              = 438
+	NsplLexerSTAR              = 439
+	NsplLexerSLASH             = 440
+	NsplLexerPERCENT           = 441
+	NsplLexerDOUBLE_EQUAL      = 442
+	NsplLexerLESS_OR_GREATER   = 443
+	NsplLexerDOUBLE_BAR        = 444
+	NsplLexerUNKNOWN           = 445
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

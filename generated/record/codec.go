@@ -128,6 +128,9 @@ func (v *Domain) WireSize() canonical.Size {
 	if v.Restoring != "" {
 		size = canonical.Reach(size, canonical.SizeOf(0, 7))
 	}
+	if v.Resumes != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(5, 0))
+	}
 	return size
 }
 
@@ -504,6 +507,16 @@ func (v *Impact) WireSize() canonical.Size {
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
+func (v *LifecycleChange) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 3)
+	if v.Resume {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
 func (v *FinishStep) WireSize() canonical.Size {
 	size := canonical.SizeOf(2, 2)
 	if len(v.Notes) > 0 {
@@ -590,9 +603,19 @@ func (v *ScheduledNode) WireSize() canonical.Size {
 	return size
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *DomainSchedule) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 5)
+	if v.Resumes != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(3, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *DomainSchedule) Encode() ([]byte, error) {
-	e := canonical.NewEncoder("DomainSchedule", canonical.SizeOf(2, 5))
+	e := canonical.NewEncoder("DomainSchedule", v.WireSize())
 	DomainScheduleToWire(e, v)
 	return e.Finish()
 }

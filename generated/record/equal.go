@@ -103,7 +103,8 @@ func (a *Domain) Equal(b *Domain) bool {
 		a.Fence == b.Fence &&
 		equalRecordScheduledNodeLists(a.Nodes, b.Nodes) &&
 		a.Born == b.Born &&
-		a.Restoring == b.Restoring
+		a.Restoring == b.Restoring &&
+		a.Resumes == b.Resumes
 }
 
 // Equal compares all fields deeply.
@@ -407,7 +408,8 @@ func (a *LifecycleChange) Equal(b *LifecycleChange) bool {
 		a.Base == b.Base &&
 		a.To == b.To &&
 		a.At.Equal(b.At) &&
-		equalRecordScheduledNodeLists(a.Nodes, b.Nodes)
+		equalRecordScheduledNodeLists(a.Nodes, b.Nodes) &&
+		a.Resume == b.Resume
 }
 
 // Equal compares all fields deeply.
@@ -910,7 +912,8 @@ func (a *DomainSchedule) Equal(b *DomainSchedule) bool {
 		a.Clock.Equal(b.Clock) &&
 		a.Origin.Equal(b.Origin) &&
 		equalModelModelLists(a.Models, b.Models) &&
-		equalRecordScheduledNodeLists(a.Nodes, b.Nodes)
+		equalRecordScheduledNodeLists(a.Nodes, b.Nodes) &&
+		a.Resumes == b.Resumes
 }
 
 // EqualRestoreChange compares two values of the union deeply; nil equals nil alone.

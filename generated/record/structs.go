@@ -132,6 +132,9 @@ type Domain struct {
 	Born uint64
 	// Restoring: Reference of the RESTORE that has yet to complete it; empty for none.
 	Restoring string
+	// Resumes: How many of the latest STARTs in a row were START RESUME. Materialized rows count for
+	// StartVersion less this.
+	Resumes uint64
 }
 
 // Resource: A declared resource with the versions that were uploaded.
@@ -541,6 +544,8 @@ type LifecycleChange struct {
 	At *statement.StartPoint
 	// Nodes: The complete placement that follows.
 	Nodes []ScheduledNode
+	// Resume: The START keeps the rows of materialized relays.
+	Resume bool
 }
 
 // DomainAlteration: The effect of ALTER DOMAIN.
@@ -1079,4 +1084,6 @@ type DomainSchedule struct {
 	Models []model.Model
 	// Nodes: Every node of the models, by kind and name.
 	Nodes []ScheduledNode
+	// Resumes: That of the domain.
+	Resumes uint64
 }

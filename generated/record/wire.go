@@ -180,6 +180,7 @@ func DomainToWire(e *canonical.Encoder, v *Domain) {
 	}
 	e.Uint64(24, v.Born)
 	e.Text("restoring", 6, v.Restoring)
+	e.Uint64(32, v.Resumes)
 }
 
 // DomainFromWire reads the wire form of the record.
@@ -213,6 +214,7 @@ func DomainFromWire(d *canonical.Decoder, v *Domain) {
 	}
 	v.Born = d.Uint64(24)
 	v.Restoring = d.Text("restoring", 6)
+	v.Resumes = d.Uint64(32)
 }
 
 // ResourceToWire fills the wire form of the record.
@@ -1088,6 +1090,7 @@ func LifecycleChangeToWire(e *canonical.Encoder, v *LifecycleChange) {
 			ScheduledNodeToWire(e, &v.Nodes[i])
 		}
 	}
+	e.Bool(80, v.Resume)
 }
 
 // LifecycleChangeFromWire reads the wire form of the record.
@@ -1106,6 +1109,7 @@ func LifecycleChangeFromWire(d *canonical.Decoder, v *LifecycleChange) {
 			ScheduledNodeFromWire(d, &v.Nodes[i])
 		}
 	}
+	v.Resume = d.Bool(80)
 }
 
 // DomainAlterationToWire fills the wire form of the record.
@@ -2131,6 +2135,7 @@ func DomainScheduleToWire(e *canonical.Encoder, v *DomainSchedule) {
 			ScheduledNodeToWire(e, &v.Nodes[i])
 		}
 	}
+	e.Uint64(16, v.Resumes)
 }
 
 // DomainScheduleFromWire reads the wire form of the record.
@@ -2160,6 +2165,7 @@ func DomainScheduleFromWire(d *canonical.Decoder, v *DomainSchedule) {
 			ScheduledNodeFromWire(d, &v.Nodes[i])
 		}
 	}
+	v.Resumes = d.Uint64(16)
 }
 
 // RestoreChangeToWire fills the wire form of the union.
@@ -2226,7 +2232,7 @@ func EffectToWire(e *canonical.Encoder, value Effect) {
 		e.Variant(1, canonical.SizeOf(2, 4))
 		ModelChangeToWire(e, v)
 	case *LifecycleChange:
-		e.Variant(2, canonical.SizeOf(2, 3))
+		e.Variant(2, v.WireSize())
 		LifecycleChangeToWire(e, v)
 	case *DomainAlteration:
 		e.Variant(3, canonical.SizeOf(2, 2))

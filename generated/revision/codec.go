@@ -384,9 +384,19 @@ func (v *Node) WireSize() canonical.Size {
 	return size
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *ExecutionRevision) WireSize() canonical.Size {
+	size := canonical.SizeOf(3, 15)
+	if v.Resumes != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(4, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ExecutionRevision) Encode() ([]byte, error) {
-	e := canonical.NewEncoder("ExecutionRevision", canonical.SizeOf(3, 15))
+	e := canonical.NewEncoder("ExecutionRevision", v.WireSize())
 	ExecutionRevisionToWire(e, v)
 	return e.Finish()
 }

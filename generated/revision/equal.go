@@ -1489,7 +1489,8 @@ func (a *ExecutionRevision) Equal(b *ExecutionRevision) bool {
 		equalRevisionClientLists(a.Clients, b.Clients) &&
 		equalRevisionEndpointLists(a.Endpoints, b.Endpoints) &&
 		equalRevisionCertificateLists(a.Certificates, b.Certificates) &&
-		equalRevisionNodeLists(a.Nodes, b.Nodes)
+		equalRevisionNodeLists(a.Nodes, b.Nodes) &&
+		a.Resumes == b.Resumes
 }
 
 // EqualChange compares two values of the union deeply; nil equals nil alone.

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "63ec6f0e7144c7cff9c8a621cf61eab73186511239d6851eb6e57a434ce757f7"
+const Fingerprint = "bcacaafe1bb6dc863601b8c159745305a0356078d1fb8ed20a6d11b07c2c3faa"

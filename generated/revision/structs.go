@@ -1569,4 +1569,6 @@ type ExecutionRevision struct {
 	Certificates []Certificate
 	// Nodes: Every node, also those placed elsewhere.
 	Nodes []Node
+	// Resumes: How many of the latest STARTs in a row have kept the materialized rows.
+	Resumes uint64
 }

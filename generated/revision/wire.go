@@ -3030,6 +3030,7 @@ func ExecutionRevisionToWire(e *canonical.Encoder, v *ExecutionRevision) {
 			NodeToWire(e, &v.Nodes[i])
 		}
 	}
+	e.Uint64(24, v.Resumes)
 }
 
 // ExecutionRevisionFromWire reads the wire form of the record.
@@ -3105,6 +3106,7 @@ func ExecutionRevisionFromWire(d *canonical.Decoder, v *ExecutionRevision) {
 			NodeFromWire(d, &v.Nodes[i])
 		}
 	}
+	v.Resumes = d.Uint64(24)
 }
 
 // ChangeToWire fills the wire form of the union.

@@ -49,6 +49,16 @@ func (v *DropModel) WireSize() canonical.Size {
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
+func (v *StartDomain) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 1)
+	if v.Resume {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
 func (v *ShowClusterStatus) WireSize() canonical.Size {
 	size := canonical.SizeOf(0, 0)
 	if v.Format != 0 {

@@ -222,7 +222,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.StartPoint(), canonical.SizeOf(3, 1), statement.StartPointToWire, statement.StartPointFromWire, (*statement.StartPoint).Equal, (*statement.StartPoint).Clone))
 	})
 	t.Run("StartDomain", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.StartDomain(), canonical.SizeOf(0, 1), statement.StartDomainToWire, statement.StartDomainFromWire, (*statement.StartDomain).Equal, (*statement.StartDomain).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.StartDomain(), canonical.SizeOf(1, 1), statement.StartDomainToWire, statement.StartDomainFromWire, (*statement.StartDomain).Equal, (*statement.StartDomain).Clone))
 	})
 	t.Run("StopDomain", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.StopDomain(), canonical.SizeOf(0, 0), statement.StopDomainToWire, statement.StopDomainFromWire, (*statement.StopDomain).Equal, (*statement.StopDomain).Clone))

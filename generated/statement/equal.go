@@ -612,7 +612,8 @@ func (a *StartDomain) Equal(b *StartDomain) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return a.At.Equal(b.At)
+	return a.At.Equal(b.At) &&
+		a.Resume == b.Resume
 }
 
 // Equal compares all fields deeply.

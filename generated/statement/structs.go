@@ -764,8 +764,10 @@ type StartPoint struct {
 
 // StartDomain: Starts the selected domain.
 type StartDomain struct {
-	// At: Resumes where it stopped when absent.
+	// At: Sources go on from where they stopped when absent.
 	At *StartPoint
+	// Resume: Materialized relays keep their rows. Never with At.
+	Resume bool
 }
 
 // Class tells how this statement is admitted and routed.

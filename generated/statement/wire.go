@@ -1098,6 +1098,7 @@ func StartDomainToWire(e *canonical.Encoder, v *StartDomain) {
 		StartPointToWire(e, v.At)
 		e.Leave()
 	}
+	e.Bool(0, v.Resume)
 }
 
 // StartDomainFromWire reads the wire form of the record.
@@ -1107,6 +1108,7 @@ func StartDomainFromWire(d *canonical.Decoder, v *StartDomain) {
 		StartPointFromWire(d, v.At)
 		d.Leave()
 	}
+	v.Resume = d.Bool(0)
 }
 
 // StopDomainToWire fills the wire form of the record.
@@ -2383,7 +2385,7 @@ func StatementToWire(e *canonical.Encoder, value Statement) {
 		e.Variant(7, canonical.SizeOf(1, 2))
 		CreateUserToWire(e, v)
 	case *StartDomain:
-		e.Variant(8, canonical.SizeOf(0, 1))
+		e.Variant(8, v.WireSize())
 		StartDomainToWire(e, v)
 	case *StopDomain:
 		e.Variant(9, canonical.SizeOf(0, 0))

@@ -26,7 +26,7 @@ func (r *reading) dead(word string) bool {
 	case r.within(nspl.NsplParserRULE_mqttSinkMode):
 		return r.deadQuality(word)
 	case r.within(nspl.NsplParserRULE_mqttMode):
-		return word == "ACK" && !r.durable()
+		return word == "ACK" && r.behind(1) != "no" && !r.durable()
 	case r.within(nspl.NsplParserRULE_windowExtent):
 		return r.deadStep(word)
 	case r.within(nspl.NsplParserRULE_conflictAction):

@@ -96,12 +96,18 @@ func addWaits(sums, more []node.StateWait) []node.StateWait {
 	return more
 }
 
-// Retained returns the number of rows in the state of a step, or that it has left on the disk here.
+// Retained returns the number of rows in the state of a step, or that it has left on the disk here. The rows of a
+// materialized relay count at their owner alone.
 func (s *Snapshot) Retained(declared revision.Identity) (rows int) {
 	for _, identity := range s.layout.partsOf(declared) {
-		if found, running := s.byID[identity]; running {
+		switch found, running := s.byID[identity]; {
+		case identity.Kind == revision.NodeKindRelay:
+			if kept := s.Relays[identity.Name]; kept != nil && kept.State() != nil && s.layout.owns(identity.Name) {
+				rows += kept.State().Len()
+			}
+		case running:
 			rows += found.task.Retains()
-		} else {
+		default:
 			rows += s.inMemory[holdings.PlaceOf(s.Revision.Domain, identity)] + s.leftOnDisk[identity]
 		}
 	}

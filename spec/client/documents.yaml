@@ -154,7 +154,7 @@ objects:
       - {name: message_errors, type: u64, doc: "Rows that failed, under any policy, since the step started."}
       - {name: general_errors, type: u64, doc: "Other failures, such as each try of a sink."}
       - {name: waiting_rows, type: "?u64", doc: Rows that it has yet to pass on. Null on a node of release 2.}
-      - {name: retained_rows, type: u64, doc: Rows in its state.}
+      - {name: retained_rows, type: u64, doc: "Rows in its state, also those of a materialized relay."}
   - name: Queue
     doc: The batches that wait for one consumer of a relay.
     fields:
@@ -348,7 +348,7 @@ objects:
       - {name: executed_level, go: Executed, type: "?string", doc: The highest that was used.}
       - {name: pauses, type: Impact, doc: What all steps pause.}
       - {name: discards, type: "[]RetainedRows", omit: true, doc: Retained rows that end.}
-      - {name: state_ended, go: Ended, type: "[]Key", omit: true, doc: "The dropped or changed parts whose state ends, also where that is keys, offsets or nothing yet."}
+      - {name: state_ended, go: Ended, type: "[]Key", omit: true, doc: "The parts whose state a change or a START ends, also where that is keys, offsets or nothing yet."}
       - {name: incomplete, type: "[]RetainedRows", omit: true, doc: Retained rows that lack a new value.}
       - {name: operations, type: "[]Operation", doc: In order.}
       - {name: steps, type: "[]Step", doc: In order.}

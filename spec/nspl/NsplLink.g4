@@ -75,12 +75,13 @@ requiredUsers : REQUIRE USER userRef ( ',' userRef )* ;
 
 instances : INSTANCES count ;
 logMode : ackParallel | ackSequential | noAckParallel ;
-mqttMode : logMode | noAckSequential ;
+mqttMode : logMode | noAck SEQUENTIAL ;
 ackParallel : ACK parallel? batchTimeout? ackTimeout? retry? ;
 batchTimeout : BATCH TIMEOUT duration ;
 ackSequential : ACK SEQUENTIAL ackTimeout? retry? ;
-noAckParallel : NO_ACK PARALLEL ;
-noAckSequential : NO_ACK SEQUENTIAL ;
+noAckParallel : noAck PARALLEL? ;
+noAckSequential : noAck SEQUENTIAL? ;
+noAck : NO_ACK | NO ACK ;
 
 quiesce : ON QUIESCE quiesceMode ;
 quiesceMode
@@ -158,7 +159,7 @@ sqsSinkMode : ( SINGLE | BATCH ) retry? ;
 sqsQueue : hostAtom ( '-' hostAtom )* ( '.' FIFO )? | QUOTED ;
 sentrySink : SENTRY clientRef ( MODE requestMode )? ;
 syslogSink : SYSLOG clientRef ( MODE noAckMode )? ;
-noAckMode : NO_ACK retry? ;
+noAckMode : noAck retry? ;
 ackMode : ACK ackWindow? ackTimeout? retry? ;
 brokerMode : noAckMode | ackMode ;
 mqttSinkMode : QOS unsigned ( retry | ackMode )? ;

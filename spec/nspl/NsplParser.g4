@@ -114,7 +114,8 @@ placementPolicy
     | SUGGEST SEPARATION
     ;
 alterDomain : DOMAIN SET PLACEMENT placementPolicy ;
-startDomain : START startAt? ;
+// Only RESUME keeps the rows of materialized relays.
+startDomain : START ( RESUME | startAt )? ;
 // An instant is RFC 3339 text, such as '2026-03-01T10:00:00Z'.
 startAt : AT ( NOW | instant ) timeRate? ;
 instant : QUOTED | instantWord ;

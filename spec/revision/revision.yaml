@@ -583,6 +583,7 @@ structs:
       - {name: Endpoints, type: "[]Endpoint", doc: Intake routes by index.}
       - {name: Certificates, type: "[]Certificate", doc: "Of the virtual hosts with TLS; presented whether or not the domain runs."}
       - {name: Nodes, type: "[]Node", doc: "Every node, also those placed elsewhere."}
+      - {name: Resumes, type: u64, doc: How many of the latest STARTs in a row have kept the materialized rows.}
 unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire, TextWire]}
   - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource, ZeroMQSource, JetStreamSource, RedisStreamSource, SQSSource, PulsarSource]}

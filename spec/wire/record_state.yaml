@@ -97,6 +97,7 @@ structs:
       - {name: Nodes, type: "[]ScheduledNode", doc: "Every node of its models, by kind and name."}
       - {name: Born, type: u64, doc: "Cluster revision that created it, which tells it from a dropped namesake; 0 for a domain of release 1."}
       - {name: Restoring, type: string, doc: Reference of the RESTORE that has yet to complete it; empty for none.}
+      - {name: Resumes, type: u64, doc: "How many of the latest STARTs in a row were START RESUME. Materialized rows count for StartVersion less this."}
   - name: Resource
     doc: A declared resource with the versions that were uploaded.
     fields:
@@ -317,6 +318,7 @@ structs:
       - {name: To, type: Lifecycle, doc: What it asks for.}
       - {name: At, type: "?statement.StartPoint", doc: Where START AT sets the clock; its instant NOW is that of the command.}
       - {name: Nodes, type: "[]ScheduledNode", doc: The complete placement that follows.}
+      - {name: Resume, type: bool, doc: The START keeps the rows of materialized relays.}
   - name: DomainAlteration
     doc: The effect of ALTER DOMAIN.
     fields:

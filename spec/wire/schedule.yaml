@@ -53,3 +53,4 @@ structs:
       - {name: Origin, type: "?SourceOrigin", doc: Set by the last START AT.}
       - {name: Models, type: "[]model.Model", doc: "Every model of the domain, by kind and name."}
       - {name: Nodes, type: "[]ScheduledNode", doc: "Every node of the models, by kind and name."}
+      - {name: Resumes, type: u64, doc: That of the domain.}

@@ -26,8 +26,8 @@ the state that it discards, asks for confirmation, and commits one transaction. 
 the domain has changed in between. Applying a file twice changes nothing. At the end it prints
 the warnings of the domain, such as a broker that refuses connections.
 
-If the file starts a stopped domain, START empties the materialized state. The preview does
-not show this, and --keep-state does not prevent it.
+If the file starts a stopped domain, START empties its materialized relays, and the difference
+names them. With --keep-state, apply sends START RESUME instead, which keeps their rows.
 
 The domain is the one that the file creates or uses, or else the domain of --domain. The
 file - is standard input. Without a terminal nothing is changed unless --yes is given.
@@ -57,7 +57,7 @@ func (a *application) applyCommand() *cobra.Command {
 	}
 	command.Flags().BoolVarP(&r.yes, "yes", "y", false, "Applies without asking for confirmation.")
 	command.Flags().BoolVar(&r.dryRun, "dry-run", false, "Shows the difference and changes nothing.")
-	command.Flags().BoolVar(&r.keepState, "keep-state", false, "Refuses a change that discards state of a step or relay.")
+	command.Flags().BoolVar(&r.keepState, "keep-state", false, "Refuses a change that discards state of a step or relay, and starts a stopped domain with START RESUME.")
 	command.Flags().BoolVar(&r.exitCode, "exit-code", false, "Ends --dry-run with 7 if there is a difference.")
 	a.declareParameters(command.Flags())
 	return command
@@ -102,6 +102,17 @@ func (r *applying) apply(ctx context.Context, session *applier.Session, file *ap
 	for _, warning := range plan.Warnings {
 		warn(warning)
 	}
+	obstacle := ""
+	if r.keepState && plan.Resumable() {
+		switch can, err := session.CanResume(ctx); {
+		case err != nil:
+			return err
+		case can:
+			plan.Resume()
+		default:
+			obstacle = ", and START RESUME needs release 4 on every node"
+		}
+	}
 	// Whoever may only read a domain can still see the difference.
 	if err := session.Preview(ctx, plan); err != nil && (!r.dryRun || !errors.Is(err, failure.CodePermissionDenied)) {
 		return err
@@ -110,7 +121,7 @@ func (r *applying) apply(ctx context.Context, session *applier.Session, file *ap
 		return err
 	}
 	if discards := plan.Difference.Discards; r.keepState && len(discards) > 0 {
-		return &failure.WouldDiscard{Steps: output.Discards(discards)}
+		return &failure.WouldDiscard{Steps: output.Discards(discards) + obstacle}
 	}
 	if replaced := plan.Difference.Replaced; r.keepState && len(replaced) > 0 {
 		return &failure.WouldDiscard{Steps: "a column or argument of " + output.Names(replaced)}

@@ -41,21 +41,46 @@ func (s *Session) Plan(ctx context.Context, f *apply.File) (*apply.Plan, error) 
 	return apply.NewPlan(f, present)
 }
 
+// resumeRelease is the first that has START RESUME.
+const resumeRelease = 4
+
+// CanResume reports whether every node knows START RESUME.
+func (s *Session) CanResume(ctx context.Context) (bool, error) {
+	var status document.ClusterStatus
+	err := s.document(ctx, &statement.ShowClusterStatus{Format: statement.FormatJson}, &status)
+	if errors.Is(err, failure.CodeSyntax) { // Releases 1 and 2 have no such document.
+		return false, nil
+	}
+	return status.Release >= resumeRelease, err
+}
+
+// countRelays adds the rows of the materialized relays that a plan discards, where the server tells them.
+func (s *Session) countRelays(ctx context.Context, d *document.Difference) {
+	isRelay := func(known document.Discard) bool { return known.Kind == model.KindRelay.Text() }
+	var traffic document.Traffic
+	if !slices.ContainsFunc(d.Discards, isRelay) || s.use(ctx, d.Domain) != nil ||
+		s.document(ctx, &statement.ShowTraffic{Format: statement.FormatJson}, &traffic) != nil {
+		return
+	}
+	for _, part := range traffic.Parts {
+		if at := slices.Index(d.Discards, document.Discard{Key: part.Key}); at >= 0 && isRelay(d.Discards[at]) && part.Figures != nil {
+			d.Discards[at].Rows = int(part.Figures.RetainedRows)
+		}
+	}
+}
+
 // Preview lets the server judge the transaction, and adds the rows that it would discard. A plan with preparations
-// cannot be queued yet, and stays as it is.
+// cannot be queued yet, and neither can that of a user who may only read. Only their relays are counted.
 func (s *Session) Preview(ctx context.Context, p *apply.Plan) error {
+	s.countRelays(ctx, &p.Difference)
 	if len(p.Preparations) > 0 || len(p.Transaction) == 0 {
 		return nil
 	}
 	if err := s.stage(ctx, p); err != nil {
 		return err
 	}
-	described, err := s.run(ctx, &statement.DescribeTransaction{})
-	if err != nil {
-		return err
-	}
 	var previewed document.Transaction
-	if err := json.Unmarshal([]byte(described.Document), &previewed); err != nil {
+	if err := s.document(ctx, &statement.DescribeTransaction{}, &previewed); err != nil {
 		return err
 	}
 	if previewed.Report.Reason != "" {
@@ -203,6 +228,15 @@ func (s *Session) use(ctx context.Context, name string) error {
 	}
 	result, err := s.Client.SelectDomain(ctx, name)
 	return problemOf("", result, err)
+}
+
+// document decodes the answer to a read.
+func (s *Session) document(ctx context.Context, read statement.Statement, into any) error {
+	result, err := s.run(ctx, read)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal([]byte(result.Document), into)
 }
 
 func (s *Session) run(ctx context.Context, one statement.Statement) (*client.Result, error) {

@@ -164,6 +164,7 @@ func DrawDomain(t *rapid.T, depth int) *record.Domain {
 		}),
 		Born:      rapid.Uint64().Draw(t, "Born"),
 		Restoring: canonicaltest.Text().Draw(t, "Restoring"),
+		Resumes:   rapid.Uint64().Draw(t, "Resumes"),
 	}
 }
 
@@ -700,6 +701,7 @@ func DrawLifecycleChange(t *rapid.T, depth int) *record.LifecycleChange {
 		Nodes: canonicaltest.List(t, "Nodes", 0, max(0, min(3, depth)), func() record.ScheduledNode {
 			return *DrawScheduledNode(t, depth-1)
 		}),
+		Resume: rapid.Bool().Draw(t, "Resume"),
 	}
 }
 
@@ -1567,6 +1569,7 @@ func DrawDomainSchedule(t *rapid.T, depth int) *record.DomainSchedule {
 		Nodes: canonicaltest.List(t, "Nodes", 0, max(0, min(3, depth)), func() record.ScheduledNode {
 			return *DrawScheduledNode(t, depth-1)
 		}),
+		Resumes: rapid.Uint64().Draw(t, "Resumes"),
 	}
 }
 

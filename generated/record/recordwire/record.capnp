@@ -176,6 +176,9 @@ struct Domain {
   # release 1.
   restoring @11 :Text;
   # Reference of the RESTORE that has yet to complete it; empty for none.
+  resumes @12 :UInt64;
+  # How many of the latest STARTs in a row were START RESUME. Materialized rows count for
+  # StartVersion less this.
 }
 
 struct Resource {
@@ -588,6 +591,8 @@ struct LifecycleChange {
   # Where START AT sets the clock; its instant NOW is that of the command.
   nodes @4 :List(ScheduledNode);
   # The complete placement that follows.
+  resume @5 :Bool;
+  # The START keeps the rows of materialized relays.
 }
 
 struct DomainAlteration {
@@ -1120,6 +1125,8 @@ struct DomainSchedule {
   # Every model of the domain, by kind and name.
   nodes @6 :List(ScheduledNode);
   # Every node of the models, by kind and name.
+  resumes @7 :UInt64;
+  # That of the domain.
 }
 
 struct RestoreChange {

@@ -2569,6 +2569,7 @@ func DrawExecutionRevision(t *rapid.T, depth int) *revision.ExecutionRevision {
 		Nodes: canonicaltest.List(t, "Nodes", 0, max(0, min(3, depth)), func() revision.Node {
 			return *DrawNode(t, depth-1)
 		}),
+		Resumes: rapid.Uint64().Draw(t, "Resumes"),
 	}
 }
 

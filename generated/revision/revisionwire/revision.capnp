@@ -1948,6 +1948,8 @@ struct ExecutionRevision {
   # Of the virtual hosts with TLS; presented whether or not the domain runs.
   nodes @17 :List(Node);
   # Every node, also those placed elsewhere.
+  resumes @18 :UInt64;
+  # How many of the latest STARTs in a row have kept the materialized rows.
 }
 
 struct Change {

@@ -1078,6 +1078,7 @@ func DrawStartDomain(t *rapid.T, depth int) *statement.StartDomain {
 		At: canonicaltest.Maybe(t, "At", depth > 0, func() *statement.StartPoint {
 			return DrawStartPoint(t, depth-1)
 		}),
+		Resume: rapid.Bool().Draw(t, "Resume"),
 	}
 }
 

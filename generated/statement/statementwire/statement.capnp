@@ -632,7 +632,9 @@ struct StartPoint {
 struct StartDomain {
   # Starts the selected domain.
   at @0 :StartPoint;
-  # Resumes where it stopped when absent.
+  # Sources go on from where they stopped when absent.
+  resume @1 :Bool;
+  # Materialized relays keep their rows. Never with At.
 }
 
 struct StopDomain {

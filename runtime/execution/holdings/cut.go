@@ -46,12 +46,12 @@ func (h *Holdings) Cut(ctx context.Context, installed *revision.ExecutionRevisio
 	return errors.Join(faults...)
 }
 
-// Renamed returns the fingerprint under which a state goes on in a schedule that counts other failovers without replicas.
-// It reports false for materialized rows that count no more.
-func Renamed(place nodestate.Place, fingerprint []byte, startVersion, failoversBefore, failoversAfter uint64) ([]byte, bool) {
+// Renamed returns the fingerprint under which a state goes on in a schedule that counts no START RESUME, and other failovers
+// without replicas. It reports false for materialized rows that count no more.
+func Renamed(place nodestate.Place, fingerprint []byte, startVersion, resumesBefore, failoversBefore, failoversAfter uint64) ([]byte, bool) {
 	if place.Kind != kindRelay {
 		return fingerprint, true
 	}
-	name, counts := bytes.CutSuffix(fingerprint, binary.BigEndian.AppendUint64(nil, generation{startVersion, failoversBefore}.stored()))
+	name, counts := bytes.CutSuffix(fingerprint, binary.BigEndian.AppendUint64(nil, generation{startVersion - resumesBefore, failoversBefore}.stored()))
 	return binary.BigEndian.AppendUint64(slices.Clip(name), generation{startVersion, failoversAfter}.stored()), counts
 }

@@ -51,12 +51,12 @@ func (h *Holdings) Branches(plan *revision.Branch, schema *revision.Schema) *bra
 	return held.registry
 }
 
-// generation is a span in which the materialized rows of a relay count. START begins one, and so does a failover without
-// replicas: rows from before it may have been replaced on another node. Only a copy in memory lives through one of those.
+// generation is a span in which the materialized rows of a relay count. A START without RESUME begins one, and so does a
+// failover without replicas: rows from before it may have been replaced on another node. Only a copy in memory lives through one of those.
 type generation struct{ start, failovers uint64 }
 
 func generationOf(desired *revision.ExecutionRevision, name string) generation {
-	g := generation{start: desired.StartVersion}
+	g := generation{start: desired.StartVersion - desired.Resumes}
 	for i := range desired.Nodes {
 		if step := &desired.Nodes[i]; step.Identity == (revision.Identity{Kind: revision.NodeKindRelay, Name: name}) {
 			g.failovers = strandings(step)
@@ -92,7 +92,7 @@ func (e *materialized) part() nodestate.Part { return e.saved }
 func (e *materialized) discard()             { e.state.Uncount() }
 
 // Relay returns the materialized rows of a relay; nil unless it has some and they are needed on this node. A stopped
-// domain keeps them, and the next start empties them.
+// domain keeps them, and the next START empties them unless it has RESUME.
 func (h *Holdings) Relay(env *node.Environment, plan *revision.Relay, needed, owned bool) *relay.State {
 	if !plan.Materialized || !needed {
 		h.discard(h.place(kindRelay, plan.Name))
@@ -100,6 +100,10 @@ func (h *Holdings) Relay(env *node.Environment, plan *revision.Relay, needed, ow
 	}
 	held, isNew := h.rows(env, plan)
 	switch {
+	case !owned && isNew && env.Revision.Mode == revision.BuildModePassive:
+		// Nothing fills a copy in a stopped domain, and an empty one would pass for whole if this node became the owner.
+		h.discard(h.place(kindRelay, plan.Name))
+		return nil
 	case !owned:
 	case h.await(env.Revision, relayIdentity(plan)):
 		// Rows may come meanwhile. Their sources wait for the first write, and readers of a new state for the saved rows.

@@ -11,7 +11,6 @@ import (
 	"nervix/controlplane/session/sessiontest"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
-	"nervix/tools/harness/localcluster"
 )
 
 // A browser that reaches only a follower learns of the leader, and gets there through that follower.
@@ -52,11 +51,4 @@ func TestAWebSocketReachesTheLeaderThroughAFollower(t *testing.T) {
 	c.must(leader.Kill())
 	require.Equal(t, wire.ByeReasonFailed, piped.Next().(*wire.Bye).Reason)
 	require.IsType(t, &wire.Pong{}, direct.Ask(&wire.Ping{}))
-}
-
-// refusesPipe expects that an upgraded node passes no session on to one of the former release.
-func (c *running) refusesPipe(upgraded, former *localcluster.Node) {
-	c.t.Helper()
-	refused := sessiontest.Web{Address: upgraded.Console}.Dial(c.t, "node="+former.Name, nil).Login("admin", "").(*wire.Refused)
-	require.Equal(c.t, string(failure.CodeReleasePending), refused.Failure.Code)
 }

@@ -5,11 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/stretchr/testify/require"
-
 	"nervix/controlplane/client"
 	"nervix/generated/document"
-	"nervix/tools/harness/localcluster"
 )
 
 // awaitDocument repeats a statement in a session until its document fits.
@@ -28,22 +25,4 @@ func awaitDocument[D any](c *running, s *client.Client, statement string, fits f
 
 func trafficOf(shown *document.Traffic, kind, name string) document.PartTraffic {
 	return shown.Parts[slices.IndexFunc(shown.Parts, func(p document.PartTraffic) bool { return p.Key == document.Key{Kind: kind, Name: name} })]
-}
-
-// showsTrafficOfOlder has a node of this build show a step whose owner runs the release.
-func (c *running) showsTrafficOfOlder(asked, older *localcluster.Node, kind, name string) {
-	c.t.Helper()
-	s := c.session(client.Config{Address: asked.Session})
-	defer s.Close(c.ctx)
-	shown := awaitDocument(c, s, "SHOW TRAFFIC", func(shown *document.Traffic) bool { return len(shown.Silent) == 0 })
-	part := trafficOf(shown, kind, name)
-	require.Positive(c.t, part.Figures.RowsIn)
-	require.Nil(c.t, part.Times)
-	require.Nil(c.t, part.Figures.WaitingRows)
-	awaitDocument(c, s, "SHOW ERRORS", func(shown *document.Errors) bool { return slices.Contains(shown.Silent, older.Name) })
-	awaitDocument(c, s, "SHOW CLUSTER STATUS", func(shown *document.ClusterStatus) bool {
-		return slices.ContainsFunc(shown.Members, func(m document.Member) bool {
-			return m.Name == older.Name && m.Health == document.HealthOk && m.Version == nil
-		})
-	})
 }

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"net/http"
 	"os"
+	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -32,7 +34,7 @@ func releasedPrograms(t *testing.T) (directory string, number int) {
 
 // TestRollingUpgrade replaces the nodes of a released cluster one by one. In each mixture each build leads in turn,
 // and rows, drains and a STOP cross all three nodes. One domain takes rows and one window stays open all the while,
-// also when the release of the cluster is raised and the window gets a replica.
+// also when the release of the cluster is raised. Another domain stays stopped, with a row that START RESUME keeps in the end.
 func TestRollingUpgrade(t *testing.T) {
 	released, release := releasedPrograms(t)
 	config := lasting
@@ -53,6 +55,12 @@ func TestRollingUpgrade(t *testing.T) {
 		}
 	}
 	count()
+	resting := c.in(t, "resting")
+	resting.allow(12 * patience)
+	resting.run("CREATE DOMAIN resting;", restingGraph, "START;")
+	resting.posts(c.Nodes[0], "/resting", string(oneRow(7)), http.StatusOK)
+	resting.run("STOP;")
+	resting.cannotResume()
 	load := c.in(t, "through").startLine(acked, c.Nodes[0], c.Nodes[1], c.Nodes[2]).startRows(c.Nodes, c.Nodes)
 
 	// A leader that stops hands over to the first of the others, so the first two nodes must differ in each mixture.
@@ -60,18 +68,14 @@ func TestRollingUpgrade(t *testing.T) {
 		n.Binaries = binaries
 		c.restart(n)
 		load.flows()
-		if upgraded < 2 && release == 2 {
-			c.refusesPipe(n, c.Nodes[1])
-			if upgraded == 0 { // later parts drain the older node
-				c.showsTrafficOfOlder(n, c.Nodes[1], "window processor", "total")
-			}
-		}
 		if upgraded < 2 {
 			c.showsRelease(n, release)
 			warned := strings.Contains(strings.Join(c.status(n).Sections["warnings"], "\n"), "are upgraded or dropped: ")
 			require.Equal(t, release < state.ReleaseOfBuild, warned)
 			c.part(fmt.Sprintf("new%d_%s", upgraded+1, leading(c.settle())), alterationsLoseNoRow)
+			resting.cannotResume()
 			c.electOtherBuild()
+			resting.cannotResume()
 			load.flows()
 			c.part(fmt.Sprintf("new%d_%s", upgraded+1, leading(c.settle())), alterationsLoseNoRow)
 		}
@@ -81,14 +85,15 @@ func TestRollingUpgrade(t *testing.T) {
 	for _, n := range c.Nodes {
 		c.showsRelease(n, state.ReleaseOfBuild)
 	}
-	c.run(countsRows)
-	// A node of release 2 keeps the window through its restart, and a later one hands the window over.
+	output, err := resting.applyKeepingState()
+	require.NoError(t, err, output)
+	require.Contains(t, strings.Join(resting.run("SHOW RELAY latest MATERIALIZED STATE;"), "\n"), `{"id":7}`)
+	resting.posts(c.Nodes[0], "/resting", string(oneRow(8)), http.StatusOK)
 	var replicated []string
 	c.shows(c.Nodes[1], "a replica of the window", func(s localcluster.Status) bool {
 		replicated = regexp.MustCompile(`name=total owner=(\S+) .* holders=\S+,\S+`).FindStringSubmatch(strings.Join(s.Sections["schedule"], "\n"))
 		return replicated != nil
 	})
-	require.True(t, release > 2 || replicated[1] == "node-2", "the window has left its owner")
 	c.must(c.Node(replicated[1]).Wipe())
 	c.startAll()
 	load.flows()
@@ -130,9 +135,6 @@ func TestRollingUpgradeLetsANodeGoBack(t *testing.T) {
 	}
 	leader := c.settle()
 	c.run(createRelay("totals"))
-	if release == 2 {
-		refused(t, c.ctx, c.session(client.Config{}), countsRows, failure.CodeReleasePending)
-	}
 	for before := c.status(leader).Applied; c.status(leader).Applied < before+150; {
 		c.run(slices.Repeat([]string{createRelay("passing"), "DROP RELAY passing;"}, 5)...)
 	}
@@ -146,7 +148,31 @@ func TestRollingUpgradeLetsANodeGoBack(t *testing.T) {
 	c.showsRelease(leader, release)
 }
 
-const countsRows = "CREATE WINDOW PROCESSOR counted FROM rows WIDTH 99 MESSAGES STEP 99 MESSAGES UNBRANCHED TO totals SET id = count(*) ON MESSAGE ERROR LOG;"
+const restingGraph = "CREATE INGESTOR resting FROM ENDPOINT '/resting' DECODE JSON (id I64) INTO latest MATERIALIZED;"
+
+// applyKeepingState has the client of this build start the domain with restingGraph.
+func (c *running) applyKeepingState() (string, error) {
+	apply := exec.CommandContext(c.ctx, filepath.Join(binaries, "nervix-cli"), "--address", c.settle().Session, "--domain", c.domain, "apply", "--keep-state", "--yes", "-")
+	apply.Stdin = strings.NewReader(restingGraph + "START;")
+	output, err := apply.CombinedOutput()
+	return string(output), err
+}
+
+// cannotResume expects that START RESUME is refused, and that apply does not empty the relay instead.
+func (c *running) cannotResume() {
+	c.t.Helper()
+	code := failure.CodeSyntax
+	if c.settle().Binaries == binaries {
+		code = failure.CodeReleasePending
+	}
+	s := c.session(client.Config{})
+	defer s.Close(c.ctx)
+	refused(c.t, c.ctx, s, "START RESUME;", code)
+	refused(c.t, c.ctx, s, "BEGIN; START RESUME; COMMIT;", code)
+	output, err := c.applyKeepingState()
+	require.Error(c.t, err)
+	require.Regexp(c.t, "would_discard.*relay latest.*needs release 4", output)
+}
 
 func (c *running) showsRelease(n *localcluster.Node, release int) {
 	c.t.Helper()

@@ -162,6 +162,26 @@ func TestNamesakeOfADomainInheritsNothingOnAFormerOwner(t *testing.T) {
 	})
 }
 
+// TestResumeFindsTheRowsOfALostOwner loses the owner of a stopped relay. Its reader has restarted, and so has no copy in memory.
+func TestResumeFindsTheRowsOfALostOwner(t *testing.T) {
+	scenario(t, electing, func(t *testing.T, c *running) {
+		owner, reader := c.Nodes[1], c.Nodes[2]
+		c.on(owner, "CREATE JUNCTION keep FROM rows INTO latest MATERIALIZED WHERE id = 7;")
+		c.on(reader, "CREATE JUNCTION sum FROM rows WHERE id = 1 USING MATERIALIZED STATE latest REQUIRED SKIP INTO sums MATERIALIZED SET id = input.id + relay_state.latest.id;")
+		c.post(7)
+		c.run("STOP;", "START RESUME;", "STOP;")
+		c.must(reader.Stop())
+		c.startAll()
+		c.run(c.only(reader)...)
+		owner.Kill()
+		c.moves("relay latest", reader)
+		c.run("START RESUME;")
+		c.post(1, reader)
+		require.Contains(t, strings.Join(c.run("STOP;", "SHOW RELAY sums MATERIALIZED STATE;"), "\n"), `{"id":8}`)
+		require.Contains(t, c.run("START;"), "emptied materialized relay 'latest', which had 1 row(s); START RESUME would have kept them")
+	})
+}
+
 // moves waits until the leader has given a node of the domain served to an owner, and has installed that.
 func (c *running) moves(node string, to *simulation.Node) {
 	c.t.Helper()

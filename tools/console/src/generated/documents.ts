@@ -233,7 +233,7 @@ export interface Figures {
   general_errors: number;
   /** Rows that it has yet to pass on. Null on a node of release 2. */
   waiting_rows: number | null;
-  /** Rows in its state. */
+  /** Rows in its state, also those of a materialized relay. */
   retained_rows: number;
 }
 
@@ -563,7 +563,7 @@ export interface Report {
   pauses: Impact;
   /** Retained rows that end. */
   discards?: RetainedRows[];
-  /** The dropped or changed parts whose state ends, also where that is keys, offsets or nothing yet. */
+  /** The parts whose state a change or a START ends, also where that is keys, offsets or nothing yet. */
   state_ended?: Key[];
   /** Retained rows that lack a new value. */
   incomplete?: RetainedRows[];
