@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
-import { order, shop } from './graphs.mjs';
-import { apply, button, editor, enter, feed, intercept, part, post, rewrite, run, says, screen, startSink, summary, until, visit } from './support.mjs';
+import { everyKind, order, shop } from './graphs.mjs';
+import { apply, button, cli, confirm, editor, enter, feed, intercept, part, post, repository, rewrite, run, says, scratch, screen, startSink, summary, textOf, until, visit } from './support.mjs';
 
 const draft = (page) => page.getByRole('status', { name: 'Draft' });
 const filtered = (text) => text.replace('DECODE USING orders_in', 'DECODE USING orders_in FILTER WHERE input.amount > 0.0');
@@ -205,4 +207,53 @@ test('the review says that a domain stops, and that live branches end', async (t
   await loss.check();
   await button(page, 'Commit').click();
   await says(summary(page), /^Committed\. ending is stopped\.$/);
+});
+
+test('each kind of model shows its own difference, although they share a name', async (t) => {
+  const files = join(scratch, 'files');
+  mkdirSync(files);
+  cpSync(join(repository, 'runtime/guest/testdata/wayward.wasm'), join(files, 'g.wasm'));
+  cpSync(join(repository, 'runtime/onnx/testdata/scenarios/scalars.onnx'), join(files, 'net.onnx'));
+  for (const n of [1, 2]) writeFileSync(join(files, `${n}.jsonl`), '{"id":1}');
+  await apply(everyKind(1).replace('CREATE RESOURCE x;', `$& UPLOAD RESOURCE x VERSION '${files}';`));
+  const changed = join(scratch, 'changed.nspl');
+  writeFileSync(changed, everyKind(2));
+  const { changes } = JSON.parse(await cli('--output', 'json', 'apply', '--dry-run', changed));
+  const kinds = [...textOf('spec/model/model.yaml').matchAll(/text: ([a-z ]+), is: /g)].map(([, kind]) => kind).filter((kind) => kind !== 'resource');
+  assert.deepEqual(changes.map(({ kind }) => kind).toSorted(), kinds.toSorted());
+
+  const page = await visit(t, 'edit?domain=kinds');
+  await says(draft(page), /no changes/);
+  await rewrite(page, () => everyKind(2));
+  await button(page, 'Review').click();
+  await says(summary(page), /Nothing pauses/);
+  const cards = await page.locator('.statements li').evaluateAll((all) => all.map((card) => [card.querySelector('code').textContent, [...card.querySelectorAll('.diff span')].map((line) => line.textContent)]));
+  const title = ({ kind, name }) => `REPLACE ${kind.replace(/wire (\w+)/, '$1 wire').toUpperCase()} ${name}`;
+  assert.deepEqual(cards, [['DROP ENDPOINT x', []], ['DROP VHOST x', []], ...changes.map((change) => [title(change), change.diff])]);
+});
+
+test('Stop, Start and the review name the rows of materialized relays, and only a tick discards them', async (t) => {
+  await apply("CREATE DOMAIN tables; CREATE BRANCH by_id (id I64) TTL 1h; CREATE INGESTOR entry FROM ENDPOINT '/tables' DECODE JSON (id I64) INTO prices MATERIALIZED BRANCHED BY by_id; START;");
+  await post('/tables', [{ id: 1 }, { id: 2 }]);
+  const page = await visit(t, 'edit?domain=tables');
+  const [banner, stored] = [page.getByRole('banner'), () => run('SHOW RELAY prices MATERIALIZED STATE;', 'tables')];
+  await button(banner, 'Stop').click();
+  await confirm(page, /plain START will empty them:\s+prices: 2 rows\s+STOP;/, 'Stop');
+  await button(banner, 'Start').click();
+  await confirm(page, /prices: 2 rows[^]*START RESUME;/, 'Start');
+  await says(banner, /Running/);
+  assert.match(await stored(), /"id":1[^]*"id":2/);
+
+  await run('STOP;', 'tables');
+  await rewrite(page, (text) => `${text}START;`);
+  await button(page, 'Review').click();
+  await page.getByRole('checkbox', { name: /relay prices: 2 retained rows/ }).waitFor();
+  assert.ok(await button(page, 'Commit').isDisabled());
+  await button(page, 'Revert').click();
+
+  await button(banner, 'Start').click();
+  await page.getByRole('checkbox', { name: /Discard their rows/ }).check();
+  await confirm(page, /START empties[^]*prices: 2 rows[^]*START;/, 'Start');
+  await says(banner, /Running/);
+  assert.match(await stored(), /is empty/);
 });

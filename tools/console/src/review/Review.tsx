@@ -167,13 +167,16 @@ function Held({ effect, before }: { effect: Effect; before?: Graph }) {
 function Statements({ shown: { plan, described, stage }, selected }: { shown: Change; selected: string }) {
   const { operations = [], steps = [] } = described?.report ?? {};
   // A changed endpoint is dropped first and made again. Its difference belongs to the second statement.
-  const differenceOf = (text: string) => plan?.difference.changes.find(({ action, kind, name }) => text.toLowerCase().endsWith(` ${kind} ${name}`) && text.startsWith('DROP') === (action === 'drop'));
+  const differenceOf = (text: string, ids: string[]) => plan?.difference.changes.find((each) => ids.includes(idOf(each)) && text.startsWith('DROP') === (each.action === 'drop'));
   const entries = described
-    ? operations.map(({ summary: text, step, impact }) => ({
-      text, difference: differenceOf(text), outcome: steps.find(({ number }) => number === step)?.outcome,
-      pauses: impact.changed.some(({ level }) => level !== 'DYNAMIC'), aspects: [...new Set(impact.changed.map(({ aspect }) => aspect))].join(', '),
-      ids: [...impact.created, ...impact.changed, ...impact.dropped].map(idOf),
-    }))
+    ? operations.map(({ summary: text, step, impact }) => {
+      // The impact of a statement of a plan has only the kind and name of its own model.
+      const ids = [...impact.created, ...impact.changed, ...impact.dropped].map(idOf);
+      return {
+        text, ids, difference: differenceOf(text, ids), outcome: steps.find(({ number }) => number === step)?.outcome,
+        pauses: impact.changed.some(({ level }) => level !== 'DYNAMIC'), aspects: [...new Set(impact.changed.map(({ aspect }) => aspect))].join(', '),
+      };
+    })
     : plan!.difference.changes.map((difference) =>
       ({ text: `${`${difference.action} ${difference.kind}`.toUpperCase()} ${difference.name}`, difference, outcome: undefined, pauses: false, aspects: '', ids: [idOf(difference)] }));
   useEffect(() => document.querySelector('.statements .selected')?.scrollIntoView({ block: 'nearest' }), [selected]);

@@ -1,6 +1,7 @@
 // Every button that changes something comes here: it shows its statement, and asks before it sends it.
 import { signal } from '@preact/signals';
 import type { wire } from 'nervix-client';
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { record } from '../dock/transcript';
 import { command, transaction } from '../live/link';
@@ -30,6 +31,8 @@ export interface Question {
   /** Without it, every user may. */
   needs?: [right: Right, domain?: string];
   fields?: Field[];
+  /** What the statement puts at stake. It is drawn anew when a signal that it reads changes. */
+  stakes?(values: Values, set: (values: Values) => void): ComponentChildren;
   statement(values: Values): string;
   /** Sends it, where Execute does not. */
   send?(files: File[]): Promise<wire.Result>;
@@ -124,6 +127,7 @@ function Form({ question }: { question: Question }) {
           <h2>{question.title}</h2>
           {question.explanation && <p class="quiet">{question.explanation}</p>}
           {fields.map((field) => <label>{field.label} {input(field)}</label>)}
+          {question.stakes?.(values, setValues)}
           <Code text={masked(text)} />
           {state.error !== undefined && <Problem error={state.error} />}
           <div class="buttons">
