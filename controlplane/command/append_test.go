@@ -42,8 +42,8 @@ func TestAppendsRepeatExactly(t *testing.T) {
 	n.must("1", "d", `BEGIN;`)
 	n.runtime.take()
 	before := n.service.View()
-	first, position := n.request("1", "d", schema), uint64(1)
-	first.ExpectedPosition = &position
+	first := n.request("1", "d", schema)
+	first.ExpectedPosition = 1
 	want, err := n.service.Execute(t.Context(), first)
 	require.NoError(t, err)
 	after := n.service.View()
@@ -64,11 +64,10 @@ func TestAppendsRepeatExactly(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, want, again)
 	require.Equal(t, queued, n.transaction("1"), "count, preview and activity are those of the append")
-	second := uint64(2)
 	for name, change := range map[string]func(*Request){
 		"statement": func(r *Request) { r.Statement = n.request("1", "d", relay).Statement },
 		"source":    func(r *Request) { r.Source += " " },
-		"position":  func(r *Request) { r.ExpectedPosition = &second },
+		"position":  func(r *Request) { r.ExpectedPosition = 2 },
 	} {
 		other := first
 		change(&other)
@@ -76,7 +75,7 @@ func TestAppendsRepeatExactly(t *testing.T) {
 		require.ErrorIs(t, err, failure.CodeAppendConflict, name)
 	}
 	late := n.request("1", "d", relay)
-	late.ExpectedPosition = &position
+	late.ExpectedPosition = 1
 	_, err = n.service.Execute(t.Context(), late)
 	require.ErrorIs(t, err, failure.CodeAppendConflict)
 	require.Equal(t, queued, n.transaction("1"))

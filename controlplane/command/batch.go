@@ -18,6 +18,7 @@ import (
 func (s *Service) Batch(ctx context.Context, r Request, items []Item) ([]*Result, error) {
 	if len(items) == 1 {
 		r.Item = items[0]
+		s.yield(&r)
 		one, err := s.Execute(ctx, r)
 		return []*Result{one}, err
 	}
@@ -40,10 +41,13 @@ func (s *Service) Batch(ctx context.Context, r Request, items []Item) ([]*Result
 			part.Reference = state.Derive(r.Reference, strconv.Itoa(i))
 		}
 		if i > 0 {
-			part.ExpectedPosition, part.within = nil, results[i-1].of
+			part.ExpectedPosition, part.within = 0, results[i-1].of
 		}
 		if appended {
 			part.ExpectedPreview = nil
+		}
+		if i == len(items)-1 {
+			s.yield(&part)
 		}
 		one, err := s.Execute(ctx, part)
 		results = append(results, one)
@@ -57,6 +61,15 @@ func (s *Service) Batch(ctx context.Context, r Request, items []Item) ([]*Result
 		appended = item.Statement.Class() == statement.ClassModel || item.Statement.Class() == statement.ClassEffect
 	}
 	return results, nil
+}
+
+// yield calls Yield before the last statement of a request, if that is a COMMIT or runs outside of a transaction.
+func (s *Service) yield(r *Request) {
+	_, commits := r.Statement.(*statement.Commit)
+	bound, _ := s.sessions.Peek(r.Session)
+	if r.Yield != nil && (commits || !begins(r.Statement) && !s.live(bound)) {
+		r.Yield()
+	}
 }
 
 // batchable refuses a request in which anything but BEGIN follows the end of a transaction, before any

@@ -42,7 +42,7 @@ func (s *Service) enqueue(ctx context.Context, r *Request, id string) (*Result, 
 		switch {
 		case err != nil:
 			return nil, err
-		case r.ExpectedPosition == nil && errors.Is(answer.Refusal, failure.CodeAppendConflict):
+		case r.ExpectedPosition == 0 && errors.Is(answer.Refusal, failure.CodeAppendConflict):
 			// The position was this attempt's guess, not the caller's demand.
 		case answer.Refusal != nil:
 			return nil, answer.Refusal
@@ -86,11 +86,8 @@ func appended(r *Request) (*record.Operation, error) {
 		return nil, err
 	}
 	content := sha256.Sum256(append(digest[:], r.Source...))
-	o := &record.Operation{Reference: r.Reference, Content: content[:], Statement: r.Statement, Source: r.Source}
+	o := &record.Operation{Reference: r.Reference, Position: r.ExpectedPosition, Content: content[:], Statement: r.Statement, Source: r.Source}
 	o.Summary, o.Key = transaction.Summarize(r.Statement)
-	if r.ExpectedPosition != nil {
-		o.Position = *r.ExpectedPosition
-	}
 	return o, nil
 }
 

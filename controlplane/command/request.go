@@ -45,10 +45,13 @@ type Request struct {
 	// Reference is the execution reference. Without one the command runs under a fresh reference
 	// and cannot be repeated.
 	Reference string
-	// ExpectedPosition is the queue position an append must take; nil for the next one.
-	ExpectedPosition *uint64
+	// ExpectedPosition is the queue position an append must take, from 1; 0 for the next one.
+	ExpectedPosition uint64
 	// ExpectedPreview is the preview a COMMIT must match; nil for the latest.
 	ExpectedPreview *record.Preview
+	// Yield is called by Batch once the request will no longer change what the session's transaction holds, or which one
+	// that is, except by committing it. What follows may take long. It may be nil.
+	Yield func()
 
 	// batched marks one of several statements of a request; it never runs outside of a transaction.
 	// within is the transaction of the statement before it.

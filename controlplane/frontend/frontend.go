@@ -46,7 +46,7 @@ type conversation struct {
 const closing = 10 * time.Second
 
 // Execute implements session.Conversation.
-func (c *conversation) Execute(ctx context.Context, request session.Request) (wire.Result, error) {
+func (c *conversation) Execute(ctx context.Context, request session.Request, yield func()) (wire.Result, error) {
 	if err := c.valid(); err != nil {
 		return wire.Result{Transaction: c.binding()}, err
 	}
@@ -62,7 +62,7 @@ func (c *conversation) Execute(ctx context.Context, request session.Request) (wi
 	case len(parsed.Statements) == 0:
 		return wire.Result{Transaction: c.binding()}, nil
 	case ordered(parsed.Statements):
-		return c.command(ctx, request, parsed.Statements)
+		return c.command(ctx, request, parsed.Statements, yield)
 	case len(parsed.Statements) > 1:
 		return wire.Result{Transaction: c.binding()}, c.mixed(parsed.Statements)
 	}
@@ -71,6 +71,19 @@ func (c *conversation) Execute(ctx context.Context, request session.Request) (wi
 	result.Transaction = c.binding()
 	only.Spans.Resolve(err)
 	return result, err
+}
+
+// Inspects implements session.Conversation. A text that would need a turn to be read is taken for a command.
+func (*conversation) Inspects(text string) bool {
+	if len(text) >= longText {
+		return false
+	}
+	parsed, err := grammar.ParseBounded(text)
+	if err != nil || len(parsed.Statements) != 1 {
+		return false
+	}
+	_, describes := parsed.Statements[0].Statement.(*statement.DescribeTransaction)
+	return describes
 }
 
 // withinBounds refuses a request with a number beyond its bound as one that does not parse: nothing of it runs.
@@ -116,16 +129,17 @@ func (c *conversation) caller() command.Caller {
 }
 
 // command runs ordered statements.
-func (c *conversation) command(ctx context.Context, request session.Request, statements []grammar.Parsed) (wire.Result, error) {
+func (c *conversation) command(ctx context.Context, request session.Request, statements []grammar.Parsed, yield func()) (wire.Result, error) {
 	items := make([]command.Item, len(statements))
 	for i, parsed := range statements {
 		items[i] = command.Item{Statement: parsed.Statement, Source: parsed.Source}
 	}
 	results, err := c.server.Commands.Batch(ctx, command.Request{
 		Caller: c.caller(), Domain: request.Domain, Reference: request.Reference,
-		ExpectedPosition: request.ExpectedPosition, ExpectedPreview: previewIn(request.ExpectedPreview),
+		ExpectedPosition: request.ExpectedPosition, ExpectedPreview: previewIn(request.ExpectedPreview), Yield: yield,
 	}, items)
 	result := joined(results)
+	result.Quiesce = level(items, results)
 	result.Transaction = c.binding()
 	if err != nil && len(results) > 0 {
 		statements[len(results)-1].Spans.Resolve(err)
@@ -143,12 +157,26 @@ func joined(results []*command.Result) wire.Result {
 		whole.Lines = append(whole.Lines, one.Lines...)
 		whole.Document = one.Document
 		whole.AlreadyExisted = whole.AlreadyExisted || one.AlreadyExisted
-		if one.Level != nil {
-			whole.Quiesce = max(whole.Quiesce, levels[*one.Level])
-		}
 		whole.ExpectedPreview, whole.CurrentPreview = previewOut(one.Expected), previewOut(one.Current)
 	}
 	return whole
+}
+
+// level returns the highest quiesce level of a request. What a COMMIT has executed takes the place of what
+// its statements would have needed when they were queued (CP-418).
+func level(items []command.Item, results []*command.Result) wire.Quiesce {
+	var committed, others wire.Quiesce
+	for i, one := range results {
+		if one == nil || one.Level == nil {
+			continue
+		}
+		if _, commits := items[i].Statement.(*statement.Commit); commits {
+			committed, others = max(committed, levels[*one.Level]), wire.QuiesceNone
+		} else {
+			others = max(others, levels[*one.Level])
+		}
+	}
+	return max(committed, others)
 }
 
 var levels = map[model.Level]wire.Quiesce{
@@ -226,6 +254,9 @@ func (c *conversation) attach(ctx context.Context, attach *statement.AttachTrans
 		return wire.Result{}, err
 	}
 	result := joined([]*command.Result{attached})
+	if attached.Level != nil {
+		result.Quiesce = levels[*attached.Level]
+	}
 	if attached.Transaction != nil {
 		c.enter(attached.Transaction.Domain)
 		result.Selection = &wire.DomainSelection{Domain: attached.Transaction.Domain}

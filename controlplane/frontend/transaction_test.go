@@ -3,6 +3,7 @@ package frontend_test
 import (
 	"context"
 	"net"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -19,6 +20,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	wire "nervix/generated/session"
+	"nervix/tools/harness/effort"
 )
 
 // tapped keeps the connections of a client, so that a test can cut them.
@@ -141,6 +143,78 @@ func (s stalled) Handle(ctx context.Context, leader string, request agent.Reques
 		}
 	}
 	return s.Agent.Handle(ctx, leader, request)
+}
+
+// A session hears of a transaction while its COMMIT or another change waits (CC-044).
+func TestATransactionIsDescribedWhileItsSessionWaits(t *testing.T) {
+	for name, c := range map[string]struct{ before, waiting, describe, state string }{
+		"commit":     {"BEGIN; CREATE SCHEMA s (a I64);", "COMMIT;", "DESCRIBE TRANSACTION;", "COMMITTING"},
+		"in one":     {"", "BEGIN; CREATE SCHEMA s (a I64); COMMIT;", "DESCRIBE TRANSACTION;", "COMMITTING"},
+		"of another": {"", "CREATE SCHEMA s (a I64);", "DESCRIBE TRANSACTION '#';", "OPEN"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			held := stalling{stall: &atomic.Bool{}, entered: make(chan struct{}), gate: make(chan struct{})}
+			server := startWith(t, func(c *command.Config) {
+				held.Cluster = c.Cluster
+				c.Cluster = held
+			})
+			own, other := connect(t, server), connect(t, server)
+			must(t, own, "CREATE DOMAIN d;")
+			id := must(t, other, "BEGIN; CREATE SCHEMA other (a I64);").Transaction.ID
+			must(t, own, c.before)
+			held.stall.Store(true)
+			ended := make(chan error, 1)
+			go func() {
+				result, err := own.Execute(t.Context(), c.waiting)
+				if err == nil {
+					err = result.Err()
+				}
+				ended <- err
+			}()
+			<-held.entered
+			ctx, cancel := context.WithTimeout(t.Context(), effort.Patience)
+			defer cancel()
+			described, err := own.Execute(ctx, strings.ReplaceAll(c.describe, "#", id))
+			require.NoError(t, err)
+			require.NoError(t, described.Err())
+			require.Contains(t, described.Lines, "state: "+c.state)
+			require.Empty(t, ended)
+			close(held.gate)
+			require.NoError(t, <-ended)
+			require.Empty(t, own.Transaction())
+		})
+	}
+}
+
+// Queued statements tell what they would need; a COMMIT in their request tells what it has done (CP-418).
+func TestARequestReportsTheLevelOfItsCommit(t *testing.T) {
+	c := connect(t, start(t))
+	must(t, c, "CREATE DOMAIN d;")
+	must(t, c, "BEGIN; CREATE SCHEMA k (x I64); CREATE RELAY r SCHEMA k UNBRANCHED; START; COMMIT;")
+	const add, drop = "BEGIN; ALTER SCHEMA k ADD FIELD y I64;", "ALTER SCHEMA k DROP FIELD y;"
+	undone := must(t, c, add+drop+"COMMIT;")
+	require.Equal(t, "quiesce level: DYNAMIC", undone.Lines[len(undone.Lines)-1])
+	require.Equal(t, wire.QuiesceDynamic, undone.Quiesce)
+	require.Equal(t, wire.QuiesceDomainPause, must(t, c, add+"REVERT;").Quiesce)
+	require.Equal(t, wire.QuiesceDomainPause, must(t, c, add+"COMMIT; BEGIN; CREATE SCHEMA s (a I64); COMMIT;").Quiesce)
+}
+
+// Position 0 is no demand, and a wrong one is refused with both numbers (CC-034).
+func TestPositionsCountFromOne(t *testing.T) {
+	c := connect(t, start(t))
+	must(t, c, "CREATE DOMAIN d;")
+	must(t, c, "BEGIN;")
+	at := func(position uint64, name string) error {
+		result, err := c.Run(t.Context(), client.Command{Text: "CREATE SCHEMA " + name + " (a I64);", ExpectedPosition: &position})
+		require.NoError(t, err)
+		return result.Err()
+	}
+	require.NoError(t, at(1, "a"))
+	refused := at(1, "b")
+	require.ErrorIs(t, refused, failure.CodeAppendConflict)
+	require.ErrorContains(t, refused, "the append expects position 1, but its position is 2")
+	require.NoError(t, at(0, "b"))
+	require.NoError(t, at(3, "c"))
 }
 
 // A COMMIT goes on when its waiter's connection is lost; the client comes back to it, attaches the

@@ -9,6 +9,7 @@ import (
 // BeginBackup queues a backup.
 func (d *dispatcher) BeginBackup(action *wire.BeginBackup) {
 	d.command(action.Reference, 0, func(ctx context.Context) (wire.Result, error) {
+		defer d.session.commands.yield(d.session)()
 		return d.session.conversation.BeginBackup(ctx, *action)
 	})
 }

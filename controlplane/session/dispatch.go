@@ -30,12 +30,18 @@ func (d *dispatcher) Authenticate(*wire.Authenticate) {
 
 // Execute queues a command.
 func (d *dispatcher) Execute(action *wire.Execute) {
-	d.command(action.Reference, action.WaitMillis, func(ctx context.Context) (wire.Result, error) {
-		return d.session.conversation.Execute(ctx, Request{
-			Reference: action.Reference, Text: action.Text, Domain: action.Domain,
-			ExpectedPreview: action.ExpectedPreview, ExpectedPosition: action.ExpectedPosition,
-		})
+	s := d.session
+	j := d.ordered(action.Reference, action.WaitMillis, func(ctx context.Context) (wire.Result, error) {
+		request := Request{Reference: action.Reference, Text: action.Text, Domain: action.Domain, ExpectedPreview: action.ExpectedPreview}
+		if action.ExpectedPosition != nil {
+			request.ExpectedPosition = *action.ExpectedPosition
+		}
+		resume := func() {}
+		defer func() { resume() }()
+		return s.conversation.Execute(ctx, request, func() { resume = s.commands.yield(s) })
 	})
+	j.text = action.Text
+	d.submit(s.commands, j)
 }
 
 // BeginUpload queues the start of an upload.
@@ -55,12 +61,17 @@ func (d *dispatcher) UploadPart(action *wire.UploadPart) {
 // EndUpload queues the end of an upload.
 func (d *dispatcher) EndUpload(action *wire.EndUpload) {
 	d.command("", action.WaitMillis, func(ctx context.Context) (wire.Result, error) {
+		defer d.session.commands.yield(d.session)()
 		return d.session.conversation.EndUpload(ctx)
 	})
 }
 
 // command queues a request that runs in the order of arrival.
 func (d *dispatcher) command(reference string, waitMillis uint64, ask func(context.Context) (wire.Result, error)) {
+	d.submit(d.session.commands, d.ordered(reference, waitMillis, ask))
+}
+
+func (d *dispatcher) ordered(reference string, waitMillis uint64, ask func(context.Context) (wire.Result, error)) *job {
 	s := d.session
 	ctx, cancel := bounded(s.ctx, waitMillis)
 	arrived := time.Now()
@@ -73,7 +84,7 @@ func (d *dispatcher) command(reference string, waitMillis uint64, ask func(conte
 		s.transaction.Store(result.Transaction)
 		return &result
 	}
-	d.submit(s.commands, &job{
+	return &job{
 		id: d.id, ctx: ctx, cancel: cancel,
 		run: func(ctx context.Context) wire.Report {
 			s.command.Store(d.id)
@@ -82,7 +93,7 @@ func (d *dispatcher) command(reference string, waitMillis uint64, ask func(conte
 		refuse: func(err error) wire.Report {
 			return finish(wire.Result{Transaction: s.transaction.Load()}, err)
 		},
-	})
+	}
 }
 
 // Complete queues a completion.

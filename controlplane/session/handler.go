@@ -54,7 +54,12 @@ type Conversation interface {
 	// conflict and redirect are derived from it; the other fields count either way. Transaction
 	// must name the session's binding after every call, failed ones included, because the client
 	// attaches it again after a reconnect. Reference is filled in by the session.
-	Execute(ctx context.Context, request Request) (wire.Result, error)
+	//
+	// It may call yield once, which lets the inspections that follow the request run beside the rest of it.
+	Execute(ctx context.Context, request Request, yield func()) (wire.Result, error)
+	// Inspects reports whether a text is DESCRIBE TRANSACTION. Only such a one is given to Execute beside another
+	// command: a backup, the end of an upload, or one that has yielded.
+	Inspects(text string) bool
 	// BeginUpload begins UPLOAD RESOURCE; a result that wants content is followed by UploadPart and
 	// EndUpload. It gives up an upload that was not ended. Results are those of Execute.
 	BeginUpload(ctx context.Context, request wire.BeginUpload) (wire.Result, error)
@@ -93,6 +98,6 @@ type Request struct {
 	Text, Domain string
 	// ExpectedPreview is the preview a COMMIT expects to apply, if it names one.
 	ExpectedPreview *wire.PreviewIdentity
-	// ExpectedPosition is the queue position an append expects to take, if it names one.
-	ExpectedPosition *uint64
+	// ExpectedPosition is the queue position an append expects to take; 0 if it names none.
+	ExpectedPosition uint64
 }

@@ -2,6 +2,7 @@ package session
 
 import (
 	"context"
+	"sync"
 
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
@@ -12,12 +13,15 @@ type lane struct {
 	// places holds one token per request that was not answered; it bounds queue.
 	places chan struct{}
 	queue  chan *job
+	// next was taken from the queue during a yield, and must wait for its turn.
+	next *job
 }
 
 // job is one request that awaits its answer.
 type job struct {
 	id     uint64
-	size   int // of its frame
+	size   int    // of its frame
+	text   string // of an Execute
 	ctx    context.Context
 	cancel context.CancelFunc
 	// run performs the request.
@@ -45,20 +49,51 @@ func (l *lane) submit(j *job) error {
 
 // work runs jobs until the session ends, then answers what still waits.
 func (l *lane) work(s *session) {
-	for {
+	for j := l.take(s.ctx.Done()); j != nil; j = l.take(s.ctx.Done()) {
+		l.perform(s, j)
+	}
+}
+
+// take returns the next job. Once a channel is closed it waits for none, and may return nil.
+func (l *lane) take(done <-chan struct{}) (j *job) {
+	if l.next != nil {
+		j, l.next = l.next, nil
+		return j
+	}
+	select {
+	case j = <-l.queue:
+	case <-done:
 		select {
-		case j := <-l.queue:
-			l.perform(s, j)
-		case <-s.ctx.Done():
-			for {
-				select {
-				case j := <-l.queue:
-					l.perform(s, j)
-				default:
+		case j = <-l.queue:
+		default:
+		}
+	}
+	return j
+}
+
+// yield lets the inspections of transactions that directly follow the running job pass it (CC-044). One behind another command
+// stays there, because it may be meant for what that command does. The job calls resume before it ends, which waits for
+// the running inspection: the client must not hear of an older state of its transaction after the answer of the job.
+func (l *lane) yield(s *session) (resume func()) {
+	resumed := make(chan struct{})
+	var passing sync.WaitGroup
+	passing.Go(func() {
+		for {
+			select {
+			case j := <-l.queue:
+				if !s.conversation.Inspects(j.text) {
+					l.next = j
 					return
 				}
+				l.perform(s, j)
+			case <-resumed:
+				return
 			}
 		}
+	})
+	return func() {
+		close(resumed)
+		passing.Wait()
 	}
 }
 

@@ -173,6 +173,35 @@ func TestCommandsRunInOrderWhileInspectionsGoOn(t *testing.T) {
 	require.Equal(t, "third", receive(t, started), "a cancelled command never starts")
 }
 
+func TestOnlyAnInspectionPassesACommandThatYields(t *testing.T) {
+	const describe = "DESCRIBE TRANSACTION;"
+	release := map[string]chan struct{}{"append": make(chan struct{}), "COMMIT;": make(chan struct{})}
+	handler := &sessiontest.Handler{OnExecute: func(ctx context.Context, _ *session.Sink, request session.Request) (wire.Result, error) {
+		if gate, waits := release[request.Text]; waits {
+			select {
+			case <-gate:
+			case <-ctx.Done():
+			}
+		}
+		return wire.Result{}, nil
+	}}
+	r := openRaw(t, sessiontest.StartInMemory(t, session.DefaultConfig(), handler))
+	for i, text := range []string{"append", describe, "COMMIT;", describe, describe, "begin", describe} {
+		r.request(uint64(i+1), &wire.Execute{Text: text})
+	}
+	answered := func(ids ...uint64) {
+		for _, id := range ids {
+			require.Equal(t, id, r.next().Request)
+		}
+	}
+	r.request(8, &wire.Ping{})
+	answered(8)
+	close(release["append"])
+	answered(1, 2, 4, 5)
+	close(release["COMMIT;"])
+	answered(3, 6, 7)
+}
+
 func TestEndedWaitsLeaveTheOutcomeUnknown(t *testing.T) {
 	running := make(chan struct{}, 2)
 	handler := &sessiontest.Handler{OnExecute: func(ctx context.Context, _ *session.Sink, _ session.Request) (wire.Result, error) {

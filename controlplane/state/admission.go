@@ -2,6 +2,7 @@ package state
 
 import (
 	"bytes"
+	"fmt"
 
 	"nervix/generated/failure"
 	"nervix/generated/machine"
@@ -57,10 +58,19 @@ func (v *View) Appended(owner string, o *record.Operation) (*record.Operation, e
 	if _, err := v.Owned(found.Transaction, owner); err != nil {
 		return nil, err
 	}
-	if !bytes.Equal(found.Content, o.Content) || o.Position != 0 && o.Position != found.Position {
-		return nil, &failure.AppendConflict{Reference: o.Reference, Expected: uint32(found.Position)}
+	switch {
+	case !bytes.Equal(found.Content, o.Content):
+		return nil, &failure.AppendConflict{Reference: o.Reference, Expected: uint32(found.Position), Problem: "differs from the one admitted under its reference"}
+	case o.Position != 0 && o.Position != found.Position:
+		return nil, misplaced(o, found.Position)
 	}
 	return found, nil
+}
+
+// misplaced refuses an append that expects another position than the one that it has or would get.
+func misplaced(o *record.Operation, position uint64) error {
+	problem := fmt.Sprintf("expects position %d, but its position is %d", o.Position, position)
+	return &failure.AppendConflict{Reference: o.Reference, Expected: uint32(position), Problem: problem}
 }
 
 // Timely checks that a new reference was created after the retry fence and not too far ahead of an
@@ -125,7 +135,7 @@ func (v *View) Appendable(owner string, o *record.Operation) error {
 	case t.SourceBytes+uint64(len(o.Source)) > v.Settings.TransactionSource:
 		return &failure.TransactionSourceLimit{Limit: v.Settings.TransactionSource}
 	case o.Position != t.Operations+1:
-		return &failure.AppendConflict{Reference: o.Reference, Expected: uint32(t.Operations + 1)}
+		return misplaced(o, t.Operations+1)
 	}
 	return nil
 }

@@ -751,18 +751,21 @@ func (f *InvalidStatement) WithCause(cause error) *InvalidStatement {
 	return f
 }
 
-// AppendConflict reports: a reused reference carries other content or another position.
+// AppendConflict reports: a reused reference carries other content, or an append expects another
+// position than it has.
 //
 // Code append_conflict, class ReferenceConflict. Basis: CP-082.
 type AppendConflict struct {
 	Reference string
-	Expected  uint32
-	cause     error
+	// Expected: the position that the transaction has for it.
+	Expected uint32
+	Problem  string
+	cause    error
 }
 
 // Message gives the text of the failure itself.
 func (f *AppendConflict) Message() string {
-	return "the append differs from the one admitted under its reference"
+	return "the append " + f.Problem
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.
@@ -780,9 +783,9 @@ func (f *AppendConflict) Class() Class {
 	return ClassReferenceConflict
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *AppendConflict) Hint() string {
-	return ""
+	return "give each statement a new reference; positions count from 1, so the next one is the number of pending statements plus 1"
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -790,6 +793,7 @@ func (f *AppendConflict) Fields() []Field {
 	return []Field{
 		{"Reference", f.Reference},
 		{"Expected", strconv.FormatUint(uint64(f.Expected), 10)},
+		{"Problem", f.Problem},
 	}
 }
 

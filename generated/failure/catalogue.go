@@ -5220,8 +5220,9 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassReferenceConflict,
 			Code:    CodeAppendConflict,
-			Meaning: "A reused reference carries other content or another position.",
-			Message: "the append differs from the one admitted under its reference",
+			Hint:    "give each statement a new reference; positions count from 1, so the next one is the number of pending statements plus 1",
+			Meaning: "A reused reference carries other content, or an append expects another position than it has.",
+			Message: "the append {Problem}",
 			Name:    "AppendConflict",
 			New: func() Failure {
 				return &AppendConflict{}

@@ -82,12 +82,17 @@ type conversation struct {
 	sink    *session.Sink
 }
 
-func (c *conversation) Execute(ctx context.Context, request session.Request) (wire.Result, error) {
+func (c *conversation) Execute(ctx context.Context, request session.Request, yield func()) (wire.Result, error) {
+	if request.Text == "COMMIT;" {
+		yield()
+	}
 	if c.handler.OnExecute == nil {
 		return wire.Result{}, nil
 	}
 	return c.handler.OnExecute(ctx, c.sink, request)
 }
+
+func (*conversation) Inspects(text string) bool { return text == "DESCRIBE TRANSACTION;" }
 
 func (c *conversation) BeginUpload(_ context.Context, request wire.BeginUpload) (wire.Result, error) {
 	if c.handler.OnBeginUpload == nil {

@@ -72,7 +72,7 @@ for (const [transport, { connect, newReference, BatchError }] of Object.entries(
 
     scene('a transaction outlives its connection, but not a takeover', {}, async ({ client, other, proxy }) => {
       await client.execute('BEGIN;');
-      await client.execute('CREATE SCHEMA kept (id I64);', { expectedPosition: client.transaction.pending });
+      await client.execute('CREATE SCHEMA kept (id I64);', { expectedPosition: client.transaction.pending + 1n });
       proxy.cut();
       await client.execute('CREATE RELAY kept SCHEMA kept UNBRANCHED;');
       assert.equal(client.transaction.pending, 2n);
