@@ -195,6 +195,9 @@ clientsuite: build $(BIN)/python tools/typescript/node_modules ## Drive the libr
 	cd tools/typescript && npm run --silent build
 	TEST_PYTHON=$(abspath $(BIN))/python/bin/python $(PART) -count=1
 
+schemas: build ## Compile what flatc makes of the published schemas, and run a client in C++
+	$(PART) -count=1
+
 # The Python of tools/models needs these to be checked, and the package onnx has the node tests.
 $(BIN)/onnx:
 	$(CONDA) $(abspath $@) python=3.12 onnx=1.21 ruff=0.14 mypy=1.19

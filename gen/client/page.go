@@ -81,13 +81,13 @@ func (f *facts) quote(show func(setting) string) func(string) (string, error) {
 func (f *facts) find(path string) (*frame.Field, error) {
 	name, member, dotted := strings.Cut(path, ".")
 	for _, table := range f.schema.Tables {
-		if table.Name != name {
+		if table.Published != name {
 			continue
 		}
 		if !dotted {
 			return nil, nil
 		}
-		if at := slices.IndexFunc(table.Fields, func(field *frame.Field) bool { return field.Name == member }); at >= 0 {
+		if at := slices.IndexFunc(table.Fields, func(field *frame.Field) bool { return field.Published == member }); at >= 0 {
 			return table.Fields[at], nil
 		}
 	}

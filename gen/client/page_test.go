@@ -21,10 +21,10 @@ func TestThePageQuotesOnlyWhatTheSpecHas(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, page, "1MiB, 22.5 s, `--session-frame-limit` (default 8MiB)")
 	for text, want := range map[string]string{
-		`{{name "Execute.sql"}}`:                    "no Execute.sql",
-		`{{send 1 "Wave"}}`:                         "no Wave",
-		`{{receive 1 "Result" "disposition=Done"}}`: "no value Done",
-		`{{setting "port"}}`:                        "no flag --port",
+		`{{name "Execute.sql"}}`:                           "no Execute.sql",
+		`{{send 1 "Wave"}}`:                                "no Wave",
+		`{{receive 1 "CommandResult" "disposition=Done"}}`: "no value Done",
+		`{{setting "port"}}`:                               "no flag --port",
 	} {
 		_, err := fill(text)
 		require.ErrorContains(t, err, want)

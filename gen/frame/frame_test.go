@@ -20,6 +20,7 @@ func TestFaultsNamePlace(t *testing.T) {
 	tests := map[string]struct{ old, new, want string }{
 		"unknown type":          {"parent: Node;", "parent: Nod;", "spec/wire/session.fbs:52: field parent: unknown type Nod"},
 		"unknown attribute":     {"(limit: 16)", "(limit: 16, key)", `spec/wire/session.fbs:31: field data: attribute "key" is not supported`},
+		"attribute of a table":  {"table Empty", "table Empty (secret)", `spec/wire/session.fbs:39: table Empty: attribute "secret" is not supported`},
 		"unknown declaration":   {"root_type Message;", "rpc_service X;", `spec/wire/session.fbs:55: "rpc_service" is not supported here`},
 		"unknown variant":       {"{ Node, Empty }", "{ Node, Full }", "spec/wire/session.fbs:43: union Content: Full is not a table"},
 		"repeated variant":      {"{ Node, Empty }", "{ Node, Node }", "spec/wire/session.fbs:43: union Content: Node appears twice"},
@@ -71,6 +72,9 @@ func TestFingerprintIgnoresLayoutOnly(t *testing.T) {
 	require.Equal(t, same, of("\n\n", "\n"))
 	require.Equal(t, same, of("age: uint ", "age: uint32 "))
 	require.Equal(t, same, of(", secret)", ")"))
+	require.Equal(t, same, of("age: uint = null", "age: uint (nullable)"))
+	require.Equal(t, same, of("alive: bool", `living: bool (was: "alive")`))
+	require.Equal(t, same, of(string(text), strings.NewReplacer("table Node", `table Tree (was: "Node")`, "Node", "Tree").Replace(string(text))))
 	require.NotEqual(t, same, of("limit: 16", "limit: 17"))
 	require.NotEqual(t, same, of("Green", "Blue"))
 	require.NotEqual(t, same, of("(required, limit: 8, secret)", "(limit: 8)"))

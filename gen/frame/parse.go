@@ -15,6 +15,7 @@ func Parse(path, text string) (*Schema, error) {
 	if err := p.file(); err != nil {
 		return nil, err
 	}
+	p.schema.keepNames()
 	if err := p.schema.check(); err != nil {
 		return nil, err
 	}
@@ -197,8 +198,19 @@ func (p *parser) table(doc []string) error {
 	if err != nil {
 		return err
 	}
-	table := &Table{Name: name.text, Doc: doc, line: name.line}
+	table := &Table{Name: name.text, Published: name.text, Doc: doc, line: name.line}
 	p.schema.Tables = append(p.schema.Tables, table)
+	if p.accept("(") {
+		if attribute := p.next(); attribute.text != "was" {
+			return p.schema.errorf(attribute.line, "table %s: attribute %q is not supported", name.text, attribute.text)
+		}
+		if err := p.was(&table.Name); err != nil {
+			return err
+		}
+		if _, err := p.take(")"); err != nil {
+			return err
+		}
+	}
 	if _, err := p.take("{"); err != nil {
 		return err
 	}
@@ -220,7 +232,7 @@ func (p *parser) field(doc []string) (*Field, error) {
 	if err != nil {
 		return nil, err
 	}
-	field := &Field{Name: name.text, Doc: doc, line: name.line}
+	field := &Field{Name: name.text, Published: name.text, Doc: doc, line: name.line}
 	if _, err := p.take(":"); err != nil {
 		return nil, err
 	}
@@ -261,6 +273,12 @@ func (p *parser) attributes(field *Field) error {
 			field.Required = true
 		case "secret":
 			field.Secret = true
+		case "nullable":
+			field.Optional = true
+		case "was":
+			if err := p.was(&field.Name); err != nil {
+				return err
+			}
 		case "limit":
 			if _, err := p.take(":"); err != nil {
 				return err

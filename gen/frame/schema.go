@@ -42,10 +42,11 @@ type EnumValue struct {
 
 // Table is a FlatBuffers table.
 type Table struct {
-	Name   string
-	Doc    []string
-	Fields []*Field
-	line   int
+	// Name is that of the contract and of our code. Published is the one in the file, which the attribute "was" sets apart.
+	Name, Published string
+	Doc             []string
+	Fields          []*Field
+	line            int
 }
 
 // Union is a tagged choice of tables; tag 0 is reserved for "none".
@@ -60,8 +61,9 @@ type Union struct {
 
 // Field is one field of a table.
 type Field struct {
-	Name string
-	Doc  []string
+	// Name and Published are like those of a Table.
+	Name, Published string
+	Doc             []string
 	// Kind tells which of the type details below apply.
 	Kind Kind
 	// Scalar is the stored scalar of KindScalar, KindEnum and of scalar vectors.
@@ -72,7 +74,7 @@ type Field struct {
 	Union *Union
 	// Required fields must be present in every table.
 	Required bool
-	// Optional scalars distinguish absence from zero ("= null").
+	// Optional scalars distinguish absence from zero ("= null", or the attribute "nullable", which flatc takes for every language).
 	Optional bool
 	// Secret fields stay out of logs: their table prints without content.
 	Secret bool

@@ -27,7 +27,8 @@
 // commands of one session (Execute, BeginUpload, UploadPart, EndUpload) run in the order they
 // arrive. Its inspections (Complete, SelectDomain, ListDomains, Edit, Plan) are answered while a
 // command waits; Credit, Cancel and Close take effect at once. Every command and every inspection gets
-// exactly one answering event.
+// exactly one answering event. An Execute of DESCRIBE TRANSACTION is also answered while the command
+// before it waits, unless that one begins, extends, attaches or reverts a transaction.
 //
 // Handles. A producer submits batches to a client ingestor, and a consumer takes those of a client
 // emitter. OpenProducer and OpenConsumer are inspections. Submit, Settle and CloseHandle wait for no

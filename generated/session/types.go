@@ -60,7 +60,8 @@ type Execute struct {
 	Domain string
 	// The preview a COMMIT expects to apply.
 	ExpectedPreview *PreviewIdentity
-	// The queue position an append to the bound transaction expects to take.
+	// The queue position that the first statement expects to take in the bound transaction. Positions
+	// count from 1, so the next one is TransactionStatus.pending + 1. 0 turns the check off.
 	ExpectedPosition *uint64
 	// How long to wait for the outcome, in milliseconds; 0 waits without a bound.
 	WaitMillis uint64
@@ -549,7 +550,7 @@ type Result struct {
 	Lines []string
 	// Output as a typed table.
 	Table *Table
-	// Quiesce level, where a model change or COMMIT ran.
+	// Quiesce level: the one that a model change or COMMIT has executed, or that queued statements would need.
 	Quiesce Quiesce
 	// IF NOT EXISTS found the object.
 	AlreadyExisted bool

@@ -60,7 +60,8 @@ func (v ExecuteView) ExpectedPreview() (PreviewIdentityView, bool) {
 	return PreviewIdentityView{child}, ok
 }
 
-// ExpectedPosition: The queue position an append to the bound transaction expects to take.
+// ExpectedPosition: The queue position that the first statement expects to take in the bound transaction. Positions
+// count from 1, so the next one is TransactionStatus.pending + 1. 0 turns the check off.
 // The second result tells whether it is present.
 func (v ExecuteView) ExpectedPosition() (uint64, bool) {
 	o := v.at.field(4)
@@ -700,7 +701,7 @@ func (v ResultView) Table() (TableView, bool) {
 	return TableView{child}, ok
 }
 
-// Quiesce: Quiesce level, where a model change or COMMIT ran.
+// Quiesce: Quiesce level: the one that a model change or COMMIT has executed, or that queued statements would need.
 func (v ResultView) Quiesce() Quiesce { return Quiesce(v.at.GetByteSlot(12, 0)) }
 
 // AlreadyExisted: IF NOT EXISTS found the object.

@@ -43,4 +43,9 @@
 // A driver reads lines "NAME VERB ARGUMENT...", runs each at once and beside the others, and answers "NAME ok RESULT" or
 // "NAME error WORD... -- MESSAGE". It ends with its input. CA_FILE names the authority to trust. The drivers are
 // driver_test.go, tools/typescript/test/driver.mjs and tools/python/tests/driver.py.
+//
+// # Clients of other authors
+//
+// `make schemas` shows that the published schemas serve those who have only flatc. It runs testdata/client.cpp, which must
+// use nothing but the output of flatc and what generated/reference/clients.md says.
 package clientsuite

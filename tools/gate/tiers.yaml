@@ -122,6 +122,14 @@
   debian: [chromium]
   tests:
     - packages: [./tools/clientsuite]
+- target: schemas
+  tier: full
+  when: [generated/session, spec/guest, tools/clientsuite]
+  lane: computing
+  debian: [flatbuffers-compiler, g++, libflatbuffers-dev, python3]
+  tests:
+    - packages: [./tools/clientsuite]
+      run: ^TestFlatc
 - target: models
   tier: full
   when: [runtime/onnx, tools/models]

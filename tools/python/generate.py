@@ -102,8 +102,16 @@ def table(body: str, kinds: dict[str, str]) -> tuple[list[str], list[str]]:
     return lines, slots
 
 
+def as_released(schema: str) -> str:
+    """Takes back what the schema has changed for the sake of flatc, so that this library keeps its names and types."""
+    schema = re.sub(r'\w+(: \w+) \(was: "(\w+)"\)', r"\2\1", schema).replace("(nullable)", "= null")
+    for name, earlier in re.findall(r'table (\w+) \(was: "(\w+)"\)', schema):
+        schema = re.sub(rf'\b{name}\b( \(was: "\w+"\))?', earlier, schema)
+    return schema
+
+
 def generate() -> str:
-    schema = (PUBLISHED / "session.fbs").read_text(encoding="utf-8")
+    schema = as_released((PUBLISHED / "session.fbs").read_text(encoding="utf-8"))
     declarations = [found for found in scan(DECLARATION, schema) if found[1]]
     kinds = {name: kind for _, kind, name, _ in declarations}
     identifier = re.findall(r'file_identifier "(\w+)"', schema)[0]

@@ -11,14 +11,23 @@ const camel = (name) => name.replace(/_(.)/g, (_, letter) => letter.toUpperCase(
 const doc = (lines, indent = '') => (lines ? `${indent}/** ${lines.replace(/\s*\/\/\/\s*/g, ' ').trim()} */\n` : '');
 const quoted = (names) => names.map((name) => `'${name}'`);
 
-const declarations = [...published('session.fbs').matchAll(new RegExp(String.raw`${comments}^(enum|union|table) (\w+)(?: : ubyte)? \{((?:\s*///.*|[^}])*)\}`, 'gm'))];
+// Takes back what the schema has changed for the sake of flatc, so that this library keeps its names and types.
+function asReleased(schema) {
+  schema = schema.replace(/\w+(: \w+) \(was: "(\w+)"\)/g, '$2$1').replaceAll('(nullable)', '= null');
+  for (const [, name, earlier] of schema.matchAll(/table (\w+) \(was: "(\w+)"\)/g)) {
+    schema = schema.replace(new RegExp(String.raw`\b${name}\b( \(was: "\w+"\))?`, 'g'), earlier);
+  }
+  return schema;
+}
+
+const declarations = [...asReleased(published('session.fbs')).matchAll(new RegExp(String.raw`${comments}^(enum|union|table) (\w+)(?: : ubyte)? \{((?:\s*///.*|[^}])*)\}`, 'gm'))];
 const kinds = new Map(declarations.map(([, , kind, name]) => [name, kind]));
 
 function fieldsOf(table, body) {
   return [...body.matchAll(new RegExp(`${comments} *([^/\\s].*)`, 'g'))].map(([, lines, text]) => {
     const [, name, type, absent, attributes = ''] = /^(\w+): (\w+|\[\w+\])( = null)?(?: \((.*)\))?;$/.exec(text) ?? [];
     const element = type?.replace(/[[\]]/g, '');
-    if (!(primitives[type] || element === 'string' || kinds.has(element)) || /\b(id|deprecated)\b/.test(attributes)) {
+    if (!(primitives[type] || element === 'string' || kinds.has(element)) || /\b(id|deprecated|was|nullable)\b/.test(attributes)) {
       throw new Error(`src/frame.ts cannot read this field of ${table}: ${text}`);
     }
     const optional = absent || (kinds.get(type) === 'table' && !attributes.includes('required'));

@@ -272,7 +272,8 @@ class Execute:
     expected_preview: PreviewIdentity | None = dataclasses.field(default=None)
     """The preview a COMMIT expects to apply."""
     expected_position: int | None = dataclasses.field(default=None)
-    """The queue position an append to the bound transaction expects to take."""
+    """The queue position that the first statement expects to take in the bound transaction. Positions
+    count from 1, so the next one is TransactionStatus.pending + 1. 0 turns the check off."""
     wait_millis: int = dataclasses.field(default=0)
     """How long to wait for the outcome, in milliseconds; 0 waits without a bound."""
 
@@ -725,7 +726,7 @@ class Result:
     table: Table | None = dataclasses.field(default=None)
     """Output as a typed table."""
     quiesce: Quiesce = dataclasses.field(default=Quiesce(0))
-    """Quiesce level, where a model change or COMMIT ran."""
+    """Quiesce level: the one that a model change or COMMIT has executed, or that queued statements would need."""
     already_existed: bool = dataclasses.field(default=False)
     """IF NOT EXISTS found the object."""
     transaction: TransactionStatus | None = dataclasses.field(default=None)

@@ -144,7 +144,7 @@ export interface Execute {
   domain: string;
   /** The preview a COMMIT expects to apply. */
   expectedPreview?: PreviewIdentity;
-  /** The queue position an append to the bound transaction expects to take. */
+  /** The queue position that the first statement expects to take in the bound transaction. Positions count from 1, so the next one is TransactionStatus.pending + 1. 0 turns the check off. */
   expectedPosition?: bigint;
   /** How long to wait for the outcome, in milliseconds; 0 waits without a bound. */
   waitMillis: bigint;
@@ -532,7 +532,7 @@ export interface Result {
   lines: string[];
   /** Output as a typed table. */
   table?: Table;
-  /** Quiesce level, where a model change or COMMIT ran. */
+  /** Quiesce level: the one that a model change or COMMIT has executed, or that queued statements would need. */
   quiesce: Quiesce;
   /** IF NOT EXISTS found the object. */
   alreadyExisted: boolean;
