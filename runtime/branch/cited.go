@@ -22,6 +22,26 @@ func Cite(changes *nodestate.Changes, keys []*Key) {
 	}
 }
 
+// Incarnations returns those that the rows of a saved table name; nil for a table without them.
+func Incarnations(table nodestate.Table) []int64 {
+	if table.Schema.Field(savedIncarnation).Name != "incarnation" {
+		return nil
+	}
+	return table.Numbers(savedIncarnation)
+}
+
+// CitedDigests is Digests for a table that Cite has added; nil for any other.
+func CitedDigests(branch string, table nodestate.Table) func(row int) []byte {
+	if Incarnations(table) == nil || len(table.Columns) < savedKey {
+		return nil
+	}
+	var names []string
+	for _, field := range table.Schema.Fields()[savedKey:] {
+		names = append(names, field.Name)
+	}
+	return Digests(branch, names, table.Columns[savedKey:])
+}
+
 // Cited collects the keys of a chain that is being loaded.
 type Cited struct {
 	registry *Registry
@@ -43,7 +63,7 @@ func NewCited(into *Registry, now int64) *Cited {
 	return &Cited{registry: into, now: now, part: partition.Whole, cited: map[uint64]citation{}}
 }
 
-// Only leaves out the keys of other partitions, which a chain has after a split.
+// Only leaves out the keys of other partitions, which a chain has after a split by release 3.
 func (c *Cited) Only(part partition.Part) *Cited {
 	c.part = part
 	return c

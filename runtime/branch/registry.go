@@ -13,7 +13,6 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
 	"nervix/runtime/columnar"
-	"nervix/runtime/partition"
 )
 
 // Reason tells why a concrete branch ended.
@@ -200,19 +199,13 @@ func (r *Registry) read(columns []arrow.Array, row int) *Key {
 	return &Key{Branch: r.name, Values: values, Text: text, Digest: xxh3.HashString128(r.name + text).Bytes(), shape: r.shape}
 }
 
-// RowsIn returns the places of those of some rows of key columns whose keys lie in a partition of a branch. The branch may be gone.
-func RowsIn(part partition.Part, branch string, names []string, columns []arrow.Array, rows []int64) []int32 {
+// Digests returns what gives Key.Digest for the rows of some key columns. The branch may be gone.
+func Digests(branch string, names []string, columns []arrow.Array) func(row int) []byte {
 	r := &Registry{name: branch, names: names}
 	for _, column := range columns {
 		r.kinds = append(r.kinds, columnar.ScalarKind(column.DataType()))
 	}
-	places := []int32{}
-	for place, row := range rows {
-		if part.Has(r.read(columns, int(row)).Digest[:]) {
-			places = append(places, int32(place))
-		}
-	}
-	return places
+	return func(row int) []byte { return r.read(columns, row).Digest[:] }
 }
 
 func (r *Registry) create(columns []arrow.Array, row int) *entry {

@@ -106,21 +106,28 @@ func (o *output) Table(r *outbox.Result) nodestate.Named {
 	cells := make([]int64, 0, outbox.ResultHead.NumFields()*r.Count)
 	distinct, branches := distinctOf(r.Rows.Keys.Row, r.Count)
 	for row := range r.Count {
-		cells = append(cells, r.First+int64(row), r.Rows.Low[row], r.Rows.High[row], int64(branches[row]))
+		cells = append(cells, r.Offset(row), r.Rows.Low[row], r.Rows.High[row], int64(branches[row]))
 	}
 	fields, columns := o.savedFields(), nodestate.IntegerColumns(outbox.ResultHead.NumFields(), cells)
 	if key := o.task.key; key != nil {
-		for _, column := range branchColumns(key, batch.Keys{Table: r.Rows.Keys.Table, Row: distinct}, len(distinct)) {
-			// Arrays of one type join, and nulls add no bytes that could overflow.
-			padded, _ := columnar.Concat([]arrow.Array{column, columnar.Nulls(column.DataType(), r.Count-len(distinct))})
-			columns = append(columns, padded)
-		}
+		keys := branchColumns(key, batch.Keys{Table: r.Rows.Keys.Table, Row: distinct}, len(distinct))
+		columns = append(columns, paddedKeys(keys, r.Count)...)
 	}
 	columns = append(columns, r.Rows.Columns...)
 	for _, column := range columns[len(fields):] {
 		fields = append(fields, arrow.Field{Name: tupleField, Type: column.DataType(), Nullable: true})
 	}
 	return nodestate.Named{Name: outbox.ResultsPrefix + o.name, Table: nodestate.Table{Schema: arrow.NewSchema(fields, nil), Columns: columns}}
+}
+
+// paddedKeys gives the columns of the distinct keys of a result the length of its other columns.
+func paddedKeys(keys []arrow.Array, rows int) []arrow.Array {
+	padded := make([]arrow.Array, len(keys))
+	for i, column := range keys {
+		// Arrays of one type join, and nulls add no bytes that could overflow.
+		padded[i], _ = columnar.Concat([]arrow.Array{column, columnar.Nulls(column.DataType(), rows-column.Len())})
+	}
+	return padded
 }
 
 // distinctOf returns the distinct ones of some small numbers, and the place of each number among them. No numbers

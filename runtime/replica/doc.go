@@ -16,7 +16,8 @@
 //  3. Choose the newest copy, and fetch it unless it is here.
 //  4. Confirm it under the new reign. Only then is it loaded, so no task ever starts from state that may be lost again.
 //
-// A partition that a split has made takes the copy of its ancestor in the same way, until it has holders of its own.
+// A partition that a split has made chooses the copy of its ancestor in the same way, until it has holders of its own. It
+// takes only its share of that, which the caller's Dealer makes (inherit.go).
 //
 // # A write
 //

@@ -37,6 +37,9 @@ type Node struct {
 	admitted chan struct{}
 	leaving  atomic.Bool
 	peers    atomic.Pointer[[]forward.Node]
+	// dealing holds a value while the copy of an ancestor is divided, and dealt is when that last made progress.
+	dealing chan struct{}
+	dealt   atomic.Pointer[time.Time]
 
 	mu     sync.Mutex
 	reigns map[nodestate.Place]*Reign
@@ -57,7 +60,10 @@ const (
 // New returns a node. One with a hub must Serve and Run.
 func New(config Config) *Node {
 	config.Log = cmp.Or[Log](config.Log, noLog{})
-	n := &Node{config: config, admitted: make(chan struct{}), reigns: map[nodestate.Place]*Reign{}, locks: map[nodestate.Place]*placeLock{}}
+	n := &Node{
+		config: config, admitted: make(chan struct{}), dealing: make(chan struct{}, 1),
+		reigns: map[nodestate.Place]*Reign{}, locks: map[nodestate.Place]*placeLock{},
+	}
 	n.peers.Store(new([]forward.Node))
 	return n
 }

@@ -23,6 +23,7 @@ type Reign struct {
 	place  nodestate.Place
 	owned  uint64
 	notify func()
+	deal   Deal
 	wake   chan struct{}
 	start  sync.Once
 	end    context.CancelFunc
@@ -48,6 +49,10 @@ type Reign struct {
 	// seen is Copies.Changed of the running attempt, which interrupt ends.
 	seen      uint64
 	interrupt func()
+	// share was dealt to a new partition, and is kept until it has succeeded. inheritsFrom is the holder while it waits for one.
+	share        *share
+	succeeded    bool
+	inheritsFrom string
 }
 
 // Standing is how far a reign has come.
@@ -80,11 +85,12 @@ type wait struct {
 }
 
 // Open returns the reign over a place that has none open. It is ready at once where there are no other copies, and
-// otherwise does nothing before Start. notify must not wait; it tells that the standing has changed. Close must follow.
-func (n *Node) Open(place nodestate.Place, notify func()) *Reign {
+// otherwise does nothing before Start. notify must not wait; it tells that the standing has changed. Only a new
+// partition calls deal. Close must follow.
+func (n *Node) Open(place nodestate.Place, deal Deal, notify func()) *Reign {
 	c := n.config.Log.Copies(place)
 	r := &Reign{
-		node: n, place: place, owned: c.Owned, notify: notify, wake: make(chan struct{}, 1), changed: make(chan struct{}),
+		node: n, place: place, owned: c.Owned, notify: notify, deal: deal, wake: make(chan struct{}, 1), changed: make(chan struct{}),
 		have: map[string]receipt{}, waiting: map[string]wait{}, behind: map[string]bool{}, interrupt: func() {},
 	}
 	r.life, r.end = context.WithCancel(context.Background())
@@ -311,6 +317,9 @@ func (r *Reign) follow(c Copies) (primary bool) {
 
 // overdue lists the nodes that have made no progress for a time. The caller holds the lock.
 func (r *Reign) overdue(patience time.Duration) (nodes []string) {
+	if dealt := r.node.dealt.Load(); r.inheritsFrom != "" && dealt != nil && time.Since(*dealt) < patience {
+		return nil // it waits for its turn or its share, and not for the holder
+	}
 	for node, w := range r.waiting {
 		if time.Since(w.since) >= patience {
 			nodes = append(nodes, node)

@@ -29,7 +29,7 @@ func calm(t *testing.T, test func(w *world, a, b, c *process)) {
 
 func (p *process) begin() *Reign {
 	require.NoError(p.world, p.log.Admit(p.life))
-	r := p.Open(place, func() {})
+	r := p.Open(place, nil, func() {})
 	r.Start()
 	return r
 }

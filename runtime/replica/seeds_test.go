@@ -123,7 +123,7 @@ func (c *cluster) own(p *process) {
 	}
 	for clock.Sleep(p.life, c.delay()+20*time.Millisecond) {
 		if p.log.view.Load().Primary == p.name {
-			r := p.Open(place, func() {})
+			r := p.Open(place, nil, func() {})
 			r.Start()
 			c.work(p, r)
 			r.Close()

@@ -34,6 +34,7 @@ type succession struct {
 // succeed returns when this disk has the newest copy as the first write of the reign, or the reign has ended.
 func (r *Reign) succeed() {
 	s := &succession{Reign: r, damaged: map[nodestate.Place][]string{}}
+	defer r.update(func() { r.succeeded, r.share = true, nil })
 	for begun := false; r.life.Err() == nil && !r.Standing().Deposed; {
 		c, primary, ctx, done := r.attempt()
 		var err error
@@ -92,7 +93,7 @@ func (s *succession) choose(ctx context.Context, c Copies) error {
 		err = s.take(ctx, c, from, *answers[from].At, !sound(answers))
 		s.explain(ctx, from, err)
 	}
-	if errors.Is(err, failure.CodeRemoteUnavailable) || isDamage(err) {
+	if isLoss(err) {
 		s.damaged[s.source] = append(s.damaged[s.source], from)
 	}
 	if err == nil {
@@ -103,6 +104,9 @@ func (s *succession) choose(ctx context.Context, c Copies) error {
 	}
 	return err
 }
+
+// isLoss reports whether a holder has no copy that can be read.
+func isLoss(err error) bool { return errors.Is(err, failure.CodeRemoteUnavailable) || isDamage(err) }
 
 func sound(answers map[string]*message.StateAnswer) bool {
 	for _, answer := range answers {
@@ -202,12 +206,20 @@ func (s *succession) take(ctx context.Context, c Copies, from string, at nodesta
 		_, _, err := s.commit(nodestate.Write{})
 		return err
 	}
+	chain := func(pass func(*nodestate.Piece) error) error { return pieces(at, read, pass) }
+	if s.source != s.place {
+		own, err := s.inherit(ctx, c, heldCopy{s.source, from, at}, read)
+		if err != nil {
+			return err
+		}
+		chain = func(pass func(*nodestate.Piece) error) error { return pass(own) }
+	}
 	var first nodestate.Position
 	s.update(func() {
 		first = nodestate.Position{Reign: c.Reign, Write: s.last.Write + 1}
 		s.last, s.behind[n.config.Self] = first, true
 	})
-	err := pieces(at, read, func(piece *nodestate.Piece) error {
+	err := chain(func(piece *nodestate.Piece) error {
 		if err := nodestate.Verify(s.place, piece); err != nil {
 			return err
 		}
@@ -217,34 +229,10 @@ func (s *succession) take(ctx context.Context, c Copies, from string, at nodesta
 	})
 	if err == nil {
 		change := &nodestate.Piece{At: first, After: &at}
-		if wentBack {
-			change = nil // the mark comes only with a whole chain
+		if wentBack || s.source != s.place {
+			change = nil // the mark and a share come only with a whole chain
 		}
 		s.update(func() { s.stored, s.change = first, change })
 	}
 	return err
-}
-
-// Inherit gives a new partition of a node that runs alone the copy of its nearest ancestor, unless it has one. In a cluster the
-// succession does that. It fails like the store.
-func (n *Node) Inherit(place nodestate.Place) error {
-	c, store := n.config.Log.Copies(place), n.config.Store
-	if n.shares(c) || len(c.Ancestors) == 0 {
-		return nil
-	}
-	for _, source := range append([]Source{{Name: place.Name}}, c.Ancestors...) {
-		from := source.beside(place)
-		switch found, err := store.Copy(from); {
-		case from == place && (found != nil || err != nil): // the load reports a failure
-			return nil
-		case err != nil:
-			return err
-		case found != nil:
-			return pieces(found.At, func(offset uint64) (*nodestate.Piece, error) { return store.Read(from, offset) }, func(piece *nodestate.Piece) error {
-				piece.At = nodestate.Position{Reign: c.Reign, Write: 1}
-				return store.Put(place, piece)
-			})
-		}
-	}
-	return nil
 }

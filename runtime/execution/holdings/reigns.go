@@ -26,7 +26,7 @@ type reign struct {
 func (h *Holdings) await(desired *revision.ExecutionRevision, step revision.Identity) bool {
 	place := PlaceOf(h.config.Domain, step)
 	if h.reigns[place] == nil && h.config.Store != nil && (desired.StartVersion > 0 || desired.Mode == revision.BuildModeRunning) {
-		opened := h.config.Replicas.Open(place, func() {
+		opened := h.config.Replicas.Open(place, dealOf(desired, step), func() {
 			select {
 			case h.arrivals <- struct{}{}:
 			default:
@@ -144,9 +144,12 @@ func (h *Holdings) Successions() (settle func(context.Context)) {
 // Receive loads the awaited states that have come, and returns the tasks that have got one. They resume after StartSaving.
 func (h *Holdings) Receive(env *node.Environment, taskOf func(revision.Identity) *node.Task) (tasks []*node.Task, loaded bool) {
 	for place, r := range h.reigns {
+		if r.loaded {
+			continue
+		}
 		standing, step := r.Standing(), stepOf(env.Revision, r.step)
 		// The disk of a deposed owner may have a write of its successor that is not confirmed.
-		if r.loaded || step == nil || standing.Deposed {
+		if step == nil || standing.Deposed {
 			continue
 		}
 		if !standing.Ready {

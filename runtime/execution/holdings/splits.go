@@ -2,30 +2,26 @@ package holdings
 
 import (
 	"cmp"
-	"errors"
 
-	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/node"
 	"nervix/runtime/partition"
+	"nervix/runtime/replica"
+	"nervix/runtime/store/nodestate"
 )
 
 // FollowSplits comes before the steps of a revision are built. New partitions load what they inherit from the disk, so the state
-// that was split leaves the memory. After a failure nothing may be installed, because that would purge its copy.
+// that was split leaves the memory first. After a failure nothing may be installed, because that would purge its copy.
 func (h *Holdings) FollowSplits(desired *revision.ExecutionRevision) error {
 	if h.config.Store == nil {
 		return nil
 	}
-	firsts := map[revision.Identity]*revision.Node{}
+	firsts, partitions := map[revision.Identity]*revision.Node{}, map[revision.Identity][]nodestate.Place{}
 	for i := range desired.Nodes {
 		step := &desired.Nodes[i]
 		if declared := partition.Step(step.Identity); declared != step.Identity {
 			firsts[declared] = cmp.Or(firsts[declared], step)
-			switch err := h.config.Replicas.Inherit(PlaceOf(h.config.Domain, step.Identity)); {
-			case errors.Is(err, failure.CodeCorruptRecord):
-				h.report(err)
-			case err != nil:
-				return err
-			}
+			partitions[declared] = append(partitions[declared], PlaceOf(h.config.Domain, step.Identity))
 		}
 	}
 	for place, e := range h.entries {
@@ -35,5 +31,21 @@ func (h *Holdings) FollowSplits(desired *revision.ExecutionRevision) error {
 			h.forget(place)
 		}
 	}
+	for declared, places := range partitions {
+		if err := h.config.Replicas.Inherit(places, dealOf(desired, firsts[declared].Identity), h.report); err != nil {
+			return err
+		}
+	}
 	return nil
+}
+
+// dealOf returns what divides the state from which a partition inherits. A reign keeps it, so it must not keep the revision.
+func dealOf(desired *revision.ExecutionRevision, step revision.Identity) replica.Deal {
+	var branch string
+	if planned := stepOf(desired, step); planned != nil && planned.Branch.Branched {
+		branch = desired.Branches[planned.Branch.Branch].Name
+	}
+	return func(source nodestate.Place, heirs []partition.Part, mixed bool) replica.Dealer {
+		return node.NewDealer(source, branch, heirs, mixed)
+	}
 }

@@ -4,7 +4,7 @@ import (
 	"nervix/runtime/store/nodestate"
 )
 
-// All heirs of a split have the same results, and each row must be owed by exactly one of them. Its key decides that. But the
+// Each row of a result must be owed by exactly one heir of a split. Its key decides that. But the
 // hash of a key includes the name of its branch, and a step may go to another. So the branch counts in which a result was made.
 
 // originPrefix and the name of a branch name the table of an origin. A chain of an undivided step has none.
@@ -30,17 +30,20 @@ func (o *Outbox) EnterBranch(name string) {
 // Divide leaves of each restored result only the rows that own returns, given its branch. Present stands for an unknown branch.
 func (o *Outbox) Divide(present string, own func(branch string, result nodestate.Named) []int32) {
 	for r := range o.all {
-		if r.Route != nil {
-			continue
+		if r.Route == nil {
+			r.Left = own(o.originOf(r, present), r.table)
 		}
-		branch := present
-		for _, each := range o.origins {
-			if each.first <= r.First {
-				branch = each.branch
-			}
-		}
-		r.Left = own(branch, r.table)
 	}
+}
+
+func (o *Outbox) originOf(r *Result, present string) string {
+	branch := present
+	for _, each := range o.origins {
+		if each.first <= r.First {
+			branch = each.branch
+		}
+	}
+	return branch
 }
 
 func (o *Outbox) captureOrigins(changes *nodestate.Changes, whole bool) {

@@ -78,6 +78,8 @@ type Result struct {
 	bytes   int64
 	low     int64
 	element *list.Element
+	// offsets are those of the rows that an heir has of a result; nil while they follow each other.
+	offsets []int64
 
 	Route Route
 	Rows  *batch.Batch // whose branches are pinned
@@ -128,6 +130,16 @@ func (o *Outbox) Store(route Route, rows *batch.Batch, write uint64) int64 {
 	return r.bytes
 }
 
+// Offset returns that of a row.
+func (r *Result) Offset(row int) int64 {
+	if r.offsets != nil {
+		return r.offsets[row]
+	}
+	return r.First + int64(row)
+}
+
+func (r *Result) end() int64 { return r.Offset(r.Count-1) + 1 }
+
 // Owed returns the number of rows that are lost with the result.
 func (r *Result) Owed() int {
 	if r.Left == nil {
@@ -153,14 +165,14 @@ func (r *Result) Bind(route Route, rows *batch.Batch) {
 
 func (o *Outbox) add(r *Result) {
 	r.element = o.open.PushBack(r)
-	o.next, o.rows, o.bytes = max(o.next, r.First+int64(r.Count)), o.rows+r.Count, o.bytes+r.bytes
+	o.next, o.rows, o.bytes = max(o.next, r.end()), o.rows+r.Count, o.bytes+r.bytes
 }
 
 // Remove forgets a result.
 func (o *Outbox) Remove(r *Result) {
 	o.open.Remove(r.element)
 	o.rows, o.bytes = o.rows-r.Count, o.bytes-r.bytes
-	o.taken = append(o.taken, r.First, r.First+int64(r.Count))
+	o.taken = append(o.taken, r.First, r.end())
 	r.Bind(nil, nil)
 }
 
@@ -255,7 +267,7 @@ func (o *Outbox) Attempt(r *Result, settled func()) *batch.Batch {
 		rows = rows.Take(left)
 	}
 	r.attempt = ack.NewRoot(rows.Rows, nil)
-	r.attempt.Locate(func(i int) (*ack.Log, int64) { return log, r.First + int64(batch.RowAt(left, i)) })
+	r.attempt.Locate(func(i int) (*ack.Log, int64) { return log, r.Offset(int(batch.RowAt(left, i))) })
 	r.attempt.Notify(func() {
 		o.settle(r)
 		settled()

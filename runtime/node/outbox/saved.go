@@ -1,6 +1,7 @@
 package outbox
 
 import (
+	"iter"
 	"math/rand/v2"
 	"slices"
 	"sort"
@@ -86,6 +87,8 @@ func Fits(saved, field arrow.Field) bool {
 type Restoring struct {
 	into    *Outbox
 	results []*Result // by offset; those that were taken have no table
+	// latest has the log and its next offset, and lineage are the tables of the ancestors and origins.
+	latest, lineage []nodestate.Named
 }
 
 // Restore begins to restore an empty outbox.
@@ -108,13 +111,16 @@ func (c *Restoring) Add(from nodestate.Named) {
 	switch {
 	case from.Name == outboxTable:
 		c.into.log.ID, c.into.next = uint64(from.Integers(0)[0]), from.Integers(1)[0]
+		c.latest = append(c.latest[:0], from)
 	case from.Name == ancestorsTable:
+		c.lineage = append(c.lineage, from)
 		for row, id := range from.Integers(0) {
 			c.into.ancestors = append(c.into.ancestors, ancestor{newLog(uint64(id)), from.Integers(1)[row]})
 		}
 	case strings.HasPrefix(from.Name, originPrefix):
 		c.into.origins = append(c.into.origins, origin{from.Name[len(originPrefix):], from.Integers(0)[0]})
 		c.into.savedOrigins++
+		c.lineage = append(c.lineage, from)
 	case from.Name == takenTable:
 		for row, first := range from.Integers(0) {
 			at := sort.Search(len(c.results), func(i int) bool { return c.results[i].First >= first })
@@ -123,9 +129,25 @@ func (c *Restoring) Add(from nodestate.Named) {
 			}
 		}
 	case strings.HasPrefix(from.Name, ResultsPrefix):
-		c.results = append(c.results, &Result{
-			First: from.Integers(0)[0], Count: from.Rows(), bytes: columnar.Bytes(from.Columns), low: slices.Min(from.Integers(1)), table: from,
-		})
+		r := &Result{First: from.Integers(0)[0], Count: from.Rows(), bytes: columnar.Bytes(from.Columns), low: slices.Min(from.Integers(1)), table: from}
+		if offsets := from.Integers(0); offsets[r.Count-1] != r.Offset(r.Count-1) {
+			r.offsets = slices.Clone(offsets)
+		}
+		c.results = append(c.results, r)
+	}
+}
+
+// Head returns the tables that each heir of a split needs beside its results.
+func (c *Restoring) Head() []nodestate.Named { return slices.Concat(c.lineage, c.latest) }
+
+// Left lists the results that were not taken, each with its branch. Present stands for an unknown one.
+func (c *Restoring) Left(present string) iter.Seq2[string, nodestate.Named] {
+	return func(yield func(string, nodestate.Named) bool) {
+		for _, r := range c.results {
+			if r.table.Rows() > 0 && !yield(c.into.originOf(r, present), r.table) {
+				return
+			}
+		}
 	}
 }
 

@@ -59,6 +59,9 @@ const (
 	departedValue
 )
 
+// firstWindow names the last column of the rows of ALIGNED windows.
+const firstWindow = "first window"
+
 // Named tables: one row for each branch, one for the processor, and one for each source. Release 1 wrote none.
 const (
 	branchesTable = "windows"
@@ -89,7 +92,7 @@ func windowShape(plan *revision.WindowProcessor) nodestate.Shape {
 		fields = append(fields, arrow.Field{Name: "argument", Type: seriesType(argument), Nullable: true})
 	}
 	if gridOf(plan).step > 0 {
-		fields = append(fields, arrow.Field{Name: "first window", Type: arrow.PrimitiveTypes.Int64})
+		fields = append(fields, arrow.Field{Name: firstWindow, Type: arrow.PrimitiveTypes.Int64})
 	}
 	return nodestate.Shape{Rows: arrow.NewSchema(fields, nil), Departed: savedDepartures}
 }

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"time"
-
-	"nervix/generated/message"
 )
 
 // Part is a piece of state that a Checkpointer writes. It belongs to one checkpointer at a time.
@@ -152,13 +150,13 @@ func (k *Checkpointer) write(ctx context.Context, changes *Changes) (bytes int, 
 		}
 		section.Named, rows = append(section.Named, named), rows+named.Rows()
 	}
-	encoded, err := section.encode()
+	encoded, err := Encode(section)
 	if err != nil {
 		return 0, written(k.Place.String(), err)
 	}
-	w := Write{Whole: whole, Fingerprint: []byte(k.Fingerprint.name()), Sections: make([]message.Chunk, len(encoded))}
-	for i, part := range encoded {
-		w.Sections[i].Bytes, bytes = part, bytes+len(part)
+	w := Write{Whole: whole, Fingerprint: []byte(k.Fingerprint.name()), Sections: encoded}
+	for _, part := range encoded {
+		bytes += len(part.Bytes)
 	}
 	if whole {
 		k.sections, k.stored = 0, 0

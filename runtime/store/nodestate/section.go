@@ -8,6 +8,7 @@ import (
 
 	"nervix/generated/canonical"
 	"nervix/generated/checkpoint"
+	"nervix/generated/message"
 )
 
 // Section is a change of a state: the entries of some branch incarnations no longer count, then rows
@@ -44,6 +45,20 @@ const (
 
 // checksumBytes end every stored section.
 const checksumBytes = 8
+
+// Encode returns the stored form of sections, as Write and Piece have it.
+func Encode(sections ...Section) (chunks []message.Chunk, _ error) {
+	for _, section := range sections {
+		encoded, err := section.encode()
+		if err != nil {
+			return nil, err
+		}
+		for _, part := range encoded {
+			chunks = append(chunks, message.Chunk{Bytes: part})
+		}
+	}
+	return chunks, nil
+}
 
 // encode returns the stored forms of a section that may be larger than one record.
 func (s Section) encode() ([][]byte, error) {
@@ -121,7 +136,16 @@ func encodeSection(s checkpoint.Section) ([]byte, error) {
 type decoder struct {
 	shape    Shape
 	salvages bool   // tables of other shapes are left out
+	takesAll bool   // tables that the shape does not know have the columns that they have
 	begun    []byte // the rows of sections that are continued
+}
+
+// expected returns the columns that a table must have, given those of the shape.
+func (d *decoder) expected(known, found *arrow.Schema) *arrow.Schema {
+	if known == nil && d.takesAll {
+		return found
+	}
+	return known
 }
 
 // section reads a stored section. One that is continued is empty.
@@ -164,16 +188,18 @@ func (d *decoder) body(body []byte) (Section, error) {
 		if d.shape.Named == nil {
 			return Section{}, shapeError{}
 		}
-		table, err := decodeTable(stored.Rows, convert, func(found *arrow.Schema) *arrow.Schema { return d.shape.Named(stored.Table, found) })
+		table, err := decodeTable(stored.Rows, convert, func(found *arrow.Schema) *arrow.Schema {
+			return d.expected(d.shape.Named(stored.Table, found), found)
+		})
 		if table.Rows() > 0 {
 			s.Named = []Named{{stored.Table, table}}
 		}
 		return s, err
 	}
-	if s.Rows, err = decodeTable(stored.Rows, convert, func(*arrow.Schema) *arrow.Schema { return d.shape.Rows }); err != nil {
+	if s.Rows, err = decodeTable(stored.Rows, convert, func(found *arrow.Schema) *arrow.Schema { return d.expected(d.shape.Rows, found) }); err != nil {
 		return Section{}, err
 	}
-	s.Departed, err = decodeTable(stored.Departed, nil, func(*arrow.Schema) *arrow.Schema { return d.shape.Departed })
+	s.Departed, err = decodeTable(stored.Departed, nil, func(found *arrow.Schema) *arrow.Schema { return d.expected(d.shape.Departed, found) })
 	return s, err
 }
 

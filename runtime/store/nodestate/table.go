@@ -130,6 +130,20 @@ func (c *Changes) AddIntegers(name string, schema *arrow.Schema, cells []int64) 
 // Integers returns the values of a column of I64.
 func (t Table) Integers(column int) []int64 { return t.Columns[column].(*array.Int64).Int64Values() }
 
+// Numbers is Integers for a table that nobody has checked. It also takes U64, and returns nil for any other column.
+func (t Table) Numbers(column int) []int64 {
+	if column >= len(t.Columns) {
+		return nil
+	}
+	switch numbers := t.Columns[column].(type) {
+	case *array.Int64:
+		return numbers.Int64Values()
+	case *array.Uint64:
+		return arrow.GetData[int64](arrow.GetBytes(numbers.Uint64Values()))
+	}
+	return nil
+}
+
 // Flag returns a truth value as a cell of integers.
 func Flag(set bool) int64 {
 	if set {
