@@ -90,7 +90,7 @@ func (s *Service) vacate(t *tenure, d *departure, node string, end time.Time) (m
 	ctx := t.ctx
 	limit, cancel := context.WithDeadline(ctx, end)
 	defer cancel()
-	account, err := s.moveAll(limit, end, func(c handoff.Cluster) ([]handoff.Move, error) { return c.Drain(node) })
+	account, err := s.moveAll(limit, end, func(c handoff.Cluster) ([]handoff.Batch, error) { return c.Drain(node) })
 	s.mu.Lock()
 	d.moved = true
 	s.mu.Unlock()

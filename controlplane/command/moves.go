@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -15,8 +16,8 @@ import (
 	"nervix/generated/statement"
 )
 
-// A drain or a rebalancing freezes no plan. It makes one move after the other, each as an execution of its own, so that
-// a failed one ends no other. When it is taken up again, it plans from the owners that it finds.
+// A drain or a rebalancing freezes no plan. It makes one batch of moves after the other, each as an execution of its own, so
+// that a failed one ends no other. When it is taken up again, it plans from the owners that it finds.
 
 // drainNode routes DRAIN NODE.
 func (s *Service) drainNode(m *statement.DrainNode) route {
@@ -27,7 +28,7 @@ func (s *Service) drainNode(m *statement.DrainNode) route {
 		if err := s.progress(ctx, &record.Record{Reference: e.Reference, Effect: &record.Cordoning{Node: m.Node, Cordoned: true}}); err != nil {
 			return err
 		}
-		account, err := s.moveAll(ctx, time.Time{}, func(c handoff.Cluster) ([]handoff.Move, error) { return c.Drain(m.Node) })
+		account, err := s.moveAll(ctx, time.Time{}, func(c handoff.Cluster) ([]handoff.Batch, error) { return c.Drain(m.Node) })
 		if err != nil {
 			return err
 		}
@@ -41,7 +42,7 @@ func (s *Service) rebalance(m *statement.Rebalance) route {
 		return route{refusal: err}
 	}
 	return route{moves: func(ctx context.Context, e *record.Execution) error {
-		account, err := s.moveAll(ctx, time.Time{}, func(c handoff.Cluster) ([]handoff.Move, error) { return c.Rebalance(m.Domain) })
+		account, err := s.moveAll(ctx, time.Time{}, func(c handoff.Cluster) ([]handoff.Batch, error) { return c.Rebalance(m.Domain) })
 		if err != nil {
 			return err
 		}
@@ -66,7 +67,7 @@ type unit struct {
 
 // moveAll makes the moves of a plan, and plans again until nothing is left but what has failed. With an end, no move takes
 // more than half of the time that is left, so that a stuck one leaves some to the others (IC-144).
-func (s *Service) moveAll(ctx context.Context, end time.Time, plan func(handoff.Cluster) ([]handoff.Move, error)) (*handoff.Account, error) {
+func (s *Service) moveAll(ctx context.Context, end time.Time, plan func(handoff.Cluster) ([]handoff.Batch, error)) (*handoff.Account, error) {
 	account, failed := &handoff.Account{}, map[unit]bool{}
 	for round, again := 1, true; again; round++ {
 		if round > attempts {
@@ -76,39 +77,45 @@ func (s *Service) moveAll(ctx context.Context, end time.Time, plan func(handoff.
 		if err := s.AwaitRelocations(ctx); err != nil {
 			return account, err
 		}
-		moves, err := plan(s.Handoffs())
+		batches, err := plan(s.Handoffs())
 		if err != nil {
 			return account, err
 		}
 		again = false
-		for _, m := range moves {
-			at, view := unit{m.Domain, m.Keys[0]}, s.View()
-			if failed[at] {
+		for _, batch := range batches {
+			view := s.View()
+			batch = slices.DeleteFunc(batch, func(m handoff.Move) bool { return failed[unit{m.Domain, m.Keys[0]}] })
+			again = again || len(batch) > 0
+			batch = slices.DeleteFunc(batch, func(m handoff.Move) bool { return m.Due(view) == nil })
+			if len(batch) == 0 {
 				continue
 			}
-			if again = true; m.Due(view) == nil {
-				continue
-			}
-			level, err := s.move(ctx, m, end)
+			level, err := s.move(ctx, batch, end)
 			if undecided(ctx, err) {
 				return account, err
 			}
 			if errors.Is(err, failure.CodeRelocationTarget) {
 				break // The next plan has another destination.
 			}
-			failed[at], account.Level = err != nil, max(account.Level, level)
-			account.Add(view, m, err)
+			account.Level = max(account.Level, level)
+			for _, m := range batch {
+				failed[unit{m.Domain, m.Keys[0]}] = err != nil
+				account.Add(view, m, err)
+			}
 		}
 	}
 	return account, nil
 }
 
 // move admits a relocation, and waits for its result.
-func (s *Service) move(ctx context.Context, m handoff.Move, end time.Time) (_ model.Level, err error) {
-	if m.To == "" {
-		return 0, &failure.NoSchedulableNode{Domain: m.Domain}
+func (s *Service) move(ctx context.Context, batch handoff.Batch, end time.Time) (_ model.Level, err error) {
+	if batch[0].To == "" {
+		return 0, &failure.NoSchedulableNode{Domain: batch[0].Domain}
 	}
-	e := &record.Execution{Reference: state.NewReference(s.now()), Domain: m.Domain, Statement: m.Statement()}
+	relocations := batch.Relocations()
+	e := &record.Execution{
+		Reference: state.NewReference(s.now()), Domain: batch[0].Domain, Statement: &statement.Relocate{Relocation: relocations[0]}, Alongside: relocations[1:],
+	}
 	if !end.IsZero() {
 		e.Deadline = s.now() + time.Until(end).Milliseconds()/2
 	}

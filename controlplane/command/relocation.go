@@ -36,7 +36,7 @@ func (o relocation) freeze(ctx context.Context, e *record.Execution, domain stri
 			return err
 		}
 	}
-	plan, err := o.Handoffs().Relocate(domain, &e.Statement.(*statement.Relocate).Relocation)
+	plan, err := o.Handoffs().Relocate(domain, &e.Statement.(*statement.Relocate).Relocation, e.Alongside...)
 	if err != nil {
 		return err
 	}
@@ -75,8 +75,13 @@ func (r *stepRun) revalidate(ctx context.Context) error {
 	if !relocates || len(r.step.Impact.Moved) == 0 || r.outdated() {
 		return nil
 	}
-	to := scheduler.Find(&record.DomainSchedule{Nodes: c.Nodes}, r.step.Impact.Moved[0]).Primary
-	return s.Handoffs().Accepts(to)
+	cluster, next := s.Handoffs(), &record.DomainSchedule{Nodes: c.Nodes}
+	for _, key := range r.step.Impact.Moved {
+		if err := cluster.Accepts(scheduler.Find(next, key).Primary); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // AwaitRelocations returns once no relocation is under way in the cluster, or with the error of the context.

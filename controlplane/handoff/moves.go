@@ -20,17 +20,45 @@ type Move struct {
 	scheduler.Move
 }
 
-// Statement returns the relocation that makes the move.
-func (m Move) Statement() *statement.Relocate {
-	r := statement.Relocation{Node: m.To}
-	for _, key := range m.Keys {
-		if part := scheduler.PartOf(key); part == partition.Whole {
-			r.Members = append(r.Members, key)
+// Batch is the moves that share one pause: those of all partitions of a branch, or a single other one.
+type Batch []Move
+
+// batches joins moves at the place of the first one. A leader of release 3 takes only one destination in a pause.
+func (c Cluster) batches(moves []Move) (all []Batch) {
+	places := map[[3]string]int{}
+	for _, m := range moves {
+		pause := [3]string{m.Domain, m.Branch}
+		if !c.View.Raised() {
+			pause[2] = m.To
+		}
+		if at, begun := places[pause]; begun && m.Branch != "" {
+			all[at] = append(all[at], m)
 		} else {
-			r.Partitions = append(r.Partitions, statement.MemberPartition{Member: scheduler.Declared(key), Number: uint64(part.Number)})
+			places[pause] = len(all)
+			all = append(all, Batch{m})
 		}
 	}
-	return &statement.Relocate{Relocation: r}
+	return all
+}
+
+// Relocations returns those that make the moves: one for each destination.
+func (b Batch) Relocations() (all []statement.Relocation) {
+	for _, m := range b {
+		at := slices.IndexFunc(all, func(r statement.Relocation) bool { return r.Node == m.To })
+		if at < 0 {
+			at = len(all)
+			all = append(all, statement.Relocation{Node: m.To})
+		}
+		r := &all[at]
+		for _, key := range m.Keys {
+			if part := scheduler.PartOf(key); part == partition.Whole {
+				r.Members = append(r.Members, key)
+			} else {
+				r.Partitions = append(r.Partitions, statement.MemberPartition{Member: scheduler.Declared(key), Number: uint64(part.Number)})
+			}
+		}
+	}
+	return all
 }
 
 // Due returns the domain of a move if its steps are still where they were planned from; otherwise nil.
@@ -46,7 +74,7 @@ func (m Move) Due(view *state.View) *state.Domain {
 }
 
 // Drain plans the moves that take everything from a node, domain by domain.
-func (c Cluster) Drain(node string) ([]Move, error) {
+func (c Cluster) Drain(node string) ([]Batch, error) {
 	owning := slices.DeleteFunc(c.View.Domains(), func(d *state.Domain) bool { return d.CountOwned(node) == 0 })
 	return c.plan(owning, func(d *state.Domain, members scheduler.Members) ([]scheduler.Move, error) {
 		graph, err := d.Graph()
@@ -59,7 +87,7 @@ func (c Cluster) Drain(node string) ([]Move, error) {
 
 // Rebalance plans the moves that even out the loads of the nodes, with the steps of one domain or, without a name, of
 // all. It fails with failure.UnknownDomain.
-func (c Cluster) Rebalance(domain string) ([]Move, error) {
+func (c Cluster) Rebalance(domain string) ([]Batch, error) {
 	domains := c.View.Domains()
 	if domain != "" {
 		only, err := c.View.Domain(domain)
@@ -78,7 +106,8 @@ func (c Cluster) Rebalance(domain string) ([]Move, error) {
 }
 
 // plan gives each domain the loads that the moves of those before it lead to.
-func (c Cluster) plan(domains []*state.Domain, movesOf func(*state.Domain, scheduler.Members) ([]scheduler.Move, error)) (all []Move, _ error) {
+func (c Cluster) plan(domains []*state.Domain, movesOf func(*state.Domain, scheduler.Members) ([]scheduler.Move, error)) ([]Batch, error) {
+	var all []Move
 	members, load := c.Members.Without(c.View.Cordoned), c.View.Load("")
 	for _, d := range domains {
 		own, next := map[string]int{}, d.Schedule
@@ -96,7 +125,7 @@ func (c Cluster) plan(domains []*state.Domain, movesOf func(*state.Domain, sched
 		}
 		scheduler.Load(next, load)
 	}
-	return all, nil
+	return c.batches(all), nil
 }
 
 // Account lists moves with their results. The zero value has none.
@@ -154,12 +183,12 @@ func Rebalanced(domain string) string {
 
 // DescribeRebalance returns the answer of DESCRIBE REBALANCE. It fails like Rebalance.
 func (c Cluster) DescribeRebalance(domain string) ([]string, error) {
-	moves, err := c.Rebalance(domain)
+	batches, err := c.Rebalance(domain)
 	if err != nil {
 		return nil, err
 	}
 	var account Account
-	for _, m := range moves {
+	for _, m := range slices.Concat(batches...) {
 		account.Add(c.View, m, nil)
 	}
 	return account.Lines("rebalance of "+Rebalanced(domain), "moves"), nil

@@ -17,6 +17,7 @@ import (
 	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/statement"
+	"nervix/runtime/partition"
 )
 
 // Cluster is what moves are planned from.
@@ -33,9 +34,9 @@ type Relocation struct {
 	Lines []string
 }
 
-// Relocate plans a relocation. It fails with failure.UnknownDomain, failure.UnknownModel, failure.RelocationMember,
-// failure.UnknownNode or failure.RelocationTarget.
-func (c Cluster) Relocate(domain string, m *statement.Relocation) (*Relocation, error) {
+// Relocate plans a relocation, and with it those of the same Batch. It fails with failure.UnknownDomain, failure.UnknownModel,
+// failure.RelocationMember, failure.UnknownNode or failure.RelocationTarget.
+func (c Cluster) Relocate(domain string, m *statement.Relocation, alongside ...statement.Relocation) (*Relocation, error) {
 	d, err := c.View.Domain(domain)
 	if err != nil {
 		return nil, err
@@ -45,29 +46,32 @@ func (c Cluster) Relocate(domain string, m *statement.Relocation) (*Relocation, 
 		return nil, err
 	}
 	rules := registry.NewRules(graph, d.Record.Placement)
-	selection, err := selected(graph, rules, m)
-	if err != nil {
-		return nil, err
-	}
-	if err := c.Accepts(m.Node); err != nil {
-		return nil, err
-	}
-	selection.Taken = withPartitions(graph, rules, selection.Taken, m)
+	var all target.Selection
 	var keys []model.Key
-	for _, taken := range selection.Taken {
-		if entry := scheduler.Find(d.Schedule, taken.Key); entry != nil && !slices.Contains(c.Members.Live, entry.Primary) {
-			return nil, &failure.RelocationMember{Member: violation.Owner(taken.Key), Reason: "its owner '" + entry.Primary + "' is lost"}
+	var nodes []string
+	next := d.Schedule
+	for _, each := range append([]statement.Relocation{*m}, alongside...) {
+		selection, err := selected(graph, rules, &each)
+		if err = cmp.Or(err, c.Accepts(each.Node)); err != nil {
+			return nil, err
 		}
-		keys = append(keys, taken.Key)
+		first := len(keys)
+		for _, taken := range withPartitions(graph, rules, selection.Taken, &each) {
+			if entry := scheduler.Find(d.Schedule, taken.Key); entry != nil && !slices.Contains(c.Members.Live, entry.Primary) {
+				return nil, &failure.RelocationMember{Member: violation.Owner(taken.Key), Reason: "its owner '" + entry.Primary + "' is lost"}
+			}
+			all.Taken, keys = append(all.Taken, taken), append(keys, taken.Key)
+		}
+		all.Coverage, nodes = append(all.Coverage, selection.Coverage...), append(nodes, each.Node)
+		next = scheduler.HandOver(next, keys[first:], each.Node)
 	}
-	next := scheduler.HandOver(d.Schedule, keys, m.Node)
 	r := &Relocation{Step: transaction.Relocation(d, graph, next)}
 	r.Lines = slices.Concat(
 		[]string{
-			"relocation onto node '" + m.Node + "'", "quiesce level: " + r.Level.String(),
+			"relocation onto node '" + strings.Join(nodes, "' and node '") + "'", "quiesce level: " + r.Level.String(),
 			"gated relays: " + cmp.Or(strings.Join(r.Change.Scope.Relays, ", "), "(none)"),
 		},
-		coverageLines(selection.Coverage), unitLines(selection.Taken, d.Schedule, next),
+		coverageLines(all.Coverage), unitLines(all.Taken, d.Schedule, next),
 		[]string{fmt.Sprintf("unsatisfied preferences: %d", unsatisfied(rules, next, keys))}, gaps(d, r.Moved))
 	return r, nil
 }
@@ -95,7 +99,8 @@ func withPartitions(graph *registry.Graph, rules *registry.Rules, models []targe
 		}
 	}
 	for _, p := range m.Partitions {
-		key := scheduler.Keys(graph, p.Member)[p.Number]
+		_, count := graph.Partitions(p.Member)
+		key := model.Key{Kind: p.Member.Kind, Name: partition.Part{Number: int(p.Number), Count: count}.Name(p.Member.Name)}
 		groups++
 		entries[key] = target.Taken{Key: key, Group: groups, Follow: m.Follow, Reason: target.Selected}
 	}

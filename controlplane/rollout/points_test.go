@@ -91,6 +91,7 @@ type trapped struct {
 }
 
 func (t trapped) Engage(ctx context.Context, barrier pause.Barrier, id pause.Identity, scope pause.Scope) error {
+	t.on.pauses.Add(1)
 	return t.Domains.Engage(ctx, trappedBarrier{barrier, t.on}, id, scope)
 }
 

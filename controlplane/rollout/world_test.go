@@ -69,8 +69,10 @@ type world struct {
 	references    atomic.Uint64
 	// mismatches counts the nodes that a leader has found in another phase of a drain than the others.
 	mismatches atomic.Int64
-	// written counts the bytes of all requests between the nodes.
-	written atomic.Int64
+	// written counts the bytes of all requests between the nodes, and read those of the answers.
+	written, read atomic.Int64
+	// pauses counts those that the nodes have engaged.
+	pauses atomic.Int64
 
 	// replicas is the replica count of every leader.
 	replicas uint32
@@ -285,17 +287,23 @@ func (w *world) start(name string) *node {
 
 func (n *node) dial(ctx context.Context, network, endpoint string) (net.Conn, error) {
 	conn, err := n.Host(n.name).Dial(ctx, network, endpoint)
-	return counted{conn, &n.written}, err
+	return counted{conn, &n.written, &n.read}, err
 }
 
-// counted adds up the bytes that are written to a connection.
+// counted adds up the bytes that cross a connection.
 type counted struct {
 	net.Conn
-	bytes *atomic.Int64
+	written, read *atomic.Int64
+}
+
+func (c counted) Read(p []byte) (int, error) {
+	count, err := c.Conn.Read(p)
+	c.read.Add(int64(count))
+	return count, err
 }
 
 func (c counted) Write(p []byte) (int, error) {
-	c.bytes.Add(int64(len(p)))
+	c.written.Add(int64(len(p)))
 	return c.Conn.Write(p)
 }
 

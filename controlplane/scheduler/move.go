@@ -14,6 +14,8 @@ type Move struct {
 	Keys []model.Key
 	// To is empty when no cluster node is eligible.
 	From, To string
+	// Branch is set for a partition. Its move pauses all partitions of that branch.
+	Branch string
 }
 
 // HandOver returns a schedule in which some nodes have another owner. That is no failover.
@@ -126,9 +128,10 @@ func replanning(s *record.DomainSchedule, graph *registry.Graph, policy model.Pl
 // units lists the groups and the single nodes that have an owner, by their first keys. Relays without state come last.
 func (p *placement) units() [][]*record.ScheduledNode {
 	groups := map[model.Key]int{}
+	p.branches = map[model.Key]string{}
 	for i, group := range Groups(p.graph, p.rules) {
 		for _, key := range group.Keys {
-			groups[key] = i
+			groups[key], p.branches[key] = i, group.branch
 		}
 	}
 	var units, relays [][]*record.ScheduledNode
@@ -168,7 +171,7 @@ func (p *placement) wishesOfMove(unit []*record.ScheduledNode) wishes {
 }
 
 func (p *placement) move(unit []*record.ScheduledNode, to string) Move {
-	m := Move{From: unit[0].Primary, To: to}
+	m := Move{From: unit[0].Primary, To: to, Branch: p.branches[unit[0].Key]}
 	for _, entry := range unit {
 		m.Keys = append(m.Keys, entry.Key)
 		p.own(entry, to)

@@ -107,6 +107,8 @@ type placement struct {
 	rules *registry.Rules // nil while there is no choice
 	// groups has the members of the colocation group of a node.
 	groups map[model.Key][]model.Key
+	// branches has the branch of each node that moves as a partition.
+	branches map[model.Key]string
 }
 
 func newPlacement(previous *record.DomainSchedule, graph *registry.Graph, lifecycle Lifecycle, members Members) *placement {

@@ -108,7 +108,7 @@ func (w *work) conclude(e *record.Execution, outcome *record.Outcome) (Answer, e
 	w.dropPlan(commandPlan + e.Reference)
 	e.Outcome, e.Finished = outcome.Clone(), w.at
 	e.Statement, e.Secret, e.Upload, e.Planned, e.Expected, e.Replaced = nil, nil, nil, nil, nil, nil
-	e.Client, e.Token, e.Restoration = nil, "", nil
+	e.Client, e.Token, e.Restoration, e.Alongside = nil, "", nil, nil
 	return Answer{Execution: e}, w.putExecution(e)
 }
 

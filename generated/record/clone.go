@@ -177,6 +177,10 @@ func (v *Execution) Clone() *Execution {
 	c.Outcome = v.Outcome.Clone()
 	c.Client = v.Client.Clone()
 	c.Restoration = v.Restoration.Clone()
+	c.Alongside = append(v.Alongside[:0:0], v.Alongside...)
+	for i := range c.Alongside {
+		c.Alongside[i] = *v.Alongside[i].Clone()
+	}
 	return &c
 }
 

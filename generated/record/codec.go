@@ -255,6 +255,9 @@ func (v *Execution) WireSize() canonical.Size {
 	if v.Restoration != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 15))
 	}
+	if len(v.Alongside) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 16))
+	}
 	return size
 }
 

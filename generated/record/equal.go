@@ -206,7 +206,8 @@ func (a *Execution) Equal(b *Execution) bool {
 		a.Client.Equal(b.Client) &&
 		a.Token == b.Token &&
 		a.Deadline == b.Deadline &&
-		a.Restoration.Equal(b.Restoration)
+		a.Restoration.Equal(b.Restoration) &&
+		equalStatementRelocationLists(a.Alongside, b.Alongside)
 }
 
 // Equal compares all fields deeply.
@@ -1119,6 +1120,15 @@ func equalRecordFaultFieldLists(a, b []FaultField) bool {
 
 //go:noinline
 func equalRecordFaultLists(a, b []Fault) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalStatementRelocationLists(a, b []statement.Relocation) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
 		same = a[i].Equal(&b[i])

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "1554b38b4d46484befa4a5a7b39c9d274d062213972cefd5d90c0cd0cbec20df"
+const Fingerprint = "b09fa10bcf4e4879894b233422845d868e2cca52830189902345cc4fb0380990"
 
 // Released is the Fingerprint of the last release.
 const Released = "3451c421ecd817d9a22cc3d45570888150a43c5dd6274cf78a908e297e0d1b78"

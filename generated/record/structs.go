@@ -272,6 +272,9 @@ type Execution struct {
 	Deadline int64
 	// Restoration: How far a RESTORE has come; absent once terminal.
 	Restoration *Restoration
+	// Alongside: What a move of the leader takes to other nodes in the same pause; empty once
+	// terminal.
+	Alongside []statement.Relocation
 }
 
 // Transaction: A replicated transaction or its tombstone.

@@ -19,6 +19,9 @@ func (v *Execution) Unreleased() string {
 	if name := statement.UnreleasedStatement(v.Statement); name != "" {
 		return name
 	}
+	if len(v.Alongside) > 0 {
+		return "Execution.Alongside"
+	}
 	return ""
 }
 

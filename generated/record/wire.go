@@ -434,6 +434,11 @@ func ExecutionToWire(e *canonical.Encoder, v *Execution) {
 		RestorationToWire(e, v.Restoration)
 		e.Leave()
 	}
+	if e.List("alongside", 15, len(v.Alongside), canonical.Longest(v.Alongside, (*statement.Relocation).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			statement.RelocationToWire(e, &v.Alongside[i])
+		}
+	}
 }
 
 // ExecutionFromWire reads the wire form of the record.
@@ -493,6 +498,12 @@ func ExecutionFromWire(d *canonical.Decoder, v *Execution) {
 		v.Restoration = new(Restoration)
 		RestorationFromWire(d, v.Restoration)
 		d.Leave()
+	}
+	if n := d.List("alongside", 15); n > 0 {
+		v.Alongside = make([]statement.Relocation, n)
+		for i := 0; d.Element(i); i++ {
+			statement.RelocationFromWire(d, &v.Alongside[i])
+		}
 	}
 }
 

@@ -172,6 +172,7 @@ structs:
       - {name: Token, type: string, sensitive: true, doc: The hash of the token that CREATE TOKEN makes; empty once terminal.}
       - {name: Deadline, type: i64, doc: "Instant at which a move for a stopping node is given up, unless it is recorded; 0 for none."}
       - {name: Restoration, type: "?Restoration", doc: How far a RESTORE has come; absent once terminal.}
+      - {name: Alongside, type: "[]statement.Relocation", doc: "What a move of the leader takes to other nodes in the same pause; empty once terminal."}
   - name: Transaction
     doc: A replicated transaction or its tombstone.
     fields:

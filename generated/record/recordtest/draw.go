@@ -343,6 +343,9 @@ func DrawExecution(t *rapid.T, depth int) *record.Execution {
 		Restoration: canonicaltest.Maybe(t, "Restoration", depth > 0, func() *record.Restoration {
 			return DrawRestoration(t, depth-1)
 		}),
+		Alongside: canonicaltest.List(t, "Alongside", 0, max(0, min(3, depth)), func() statement.Relocation {
+			return *statementtest.DrawRelocation(t, depth-1)
+		}),
 	}
 }
 

@@ -316,6 +316,8 @@ struct Execution {
   # Instant at which a move for a stopping node is given up, unless it is recorded; 0 for none.
   restoration @20 :Restoration;
   # How far a RESTORE has come; absent once terminal.
+  alongside @21 :List(Statement.Relocation);
+  # What a move of the leader takes to other nodes in the same pause; empty once terminal.
 }
 
 struct Transaction {

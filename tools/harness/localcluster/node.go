@@ -99,6 +99,19 @@ func (n *Node) Running() bool {
 // PID returns the id of the latest process.
 func (n *Node) PID() int { return n.command.Process.Pid }
 
+// ProcessTime returns the CPU time of the latest process. While that runs, it is 0 where /proc does not tell.
+func (n *Node) ProcessTime() time.Duration {
+	if !n.Running() {
+		return n.command.ProcessState.UserTime() + n.command.ProcessState.SystemTime()
+	}
+	stat, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", n.PID()))
+	var user, system time.Duration
+	if fields := strings.Fields(string(stat)); len(fields) > 14 {
+		_, _ = fmt.Sscan(fields[13]+" "+fields[14], &user, &system)
+	}
+	return (user + system) * 10 * time.Millisecond
+}
+
 // crashed fails if the last run ended by itself.
 func (n *Node) crashed() error {
 	if n.ended == nil || n.told || n.Running() {

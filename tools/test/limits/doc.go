@@ -1,7 +1,8 @@
 // Package limits drives the engine to its limits, without control plane or listeners: how much memory
 // a concrete branch needs, whether what a branch held goes with it, whether more than a sink takes
 // stays within the memory budget, whether a log's offsets tell the truth whatever happens meanwhile, and
-// whether a graph runs with the smallest and the largest numbers that can be written.
+// whether a graph runs with the smallest and the largest numbers that can be written. With the real programs it shows
+// that a large state is split within the memory limit, and that a node with many partitions stops soon.
 //
 // The tests run small in the whole suite. LIMIT_BRANCHES and LIMIT_OVERLOAD set the number of branches
 // and the time of the overload, LIMIT_SEEDS and LIMIT_CHAOS how often and how long consumers are disturbed:
