@@ -242,6 +242,21 @@ func TestATopicThatCanNeverWorkIsAMistake(t *testing.T) {
 	}
 }
 
+func TestANameThatCanNeverWorkIsAMistake(t *testing.T) {
+	mysql, stream := sinks["MYSQL"].script("addr", "mysql://u@h"), sources["NATS JETSTREAM"].with()
+	for script, want := range map[string]string{
+		mysql: "TABLE must name a database",
+		strings.Replace(mysql, "TABLE t", "TABLE 'db.t'", 1):                  "",
+		strings.Replace(sinks["MONGODB"].with(), "{'id'", "{'a.b'", 1):        "a name of VALUES is empty, begins with $ or holds a dot",
+		strings.Replace(stream, "STREAM t", "STREAM 'a.b'", 1):                "STREAM must hold no white space",
+		strings.Replace(stream, "CONSUMER g", "CONSUMER 'a b'", 1):            "CONSUMER must hold no white space",
+		strings.Replace(stream, "CONSUMER g", "CONSUMER g SUBJECT 'a..b'", 1): "SUBJECT has an empty token",
+		strings.Replace(stream, "CONSUMER g", "CONSUMER g SUBJECT 'a.*'", 1):  "",
+	} {
+		says(t, script, want)
+	}
+}
+
 // beside returns a step of the MQTT client c as y of the client d.
 func beside(u use, config string) string {
 	step := strings.NewReplacer(" x FROM", " y FROM", "MQTT c", "MQTT d").Replace(u.step)

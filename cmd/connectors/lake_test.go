@@ -3,6 +3,12 @@ package connectors
 import (
 	"strings"
 	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/clientcheck"
+	"nervix/generated/model"
 )
 
 func TestSinksOfFilesAreJudgedBeforehand(t *testing.T) {
@@ -19,6 +25,9 @@ func TestSinksOfFilesAreJudgedBeforehand(t *testing.T) {
 	}
 	catalog := func(config string) string {
 		return "CREATE CLIENT k TYPE ICEBERG_REST CONFIG {" + config + "};" + script("S3", "", "ICEBERG ON S3 c TABLE t VALUES {'id' = id} LOCATION 's3://b/t' CATALOG k"+commit)
+	}
+	iceberg := func(location string) string {
+		return strings.Replace(catalog("'uri' = 'https://h'"), "s3://b/t", location, 1)
 	}
 	csv := func(header string) string {
 		return "CREATE SCHEMA o (id I64); CREATE CODEC o FROM CSV " + header + " TO SCHEMA o;" +
@@ -43,6 +52,12 @@ func TestSinksOfFilesAreJudgedBeforehand(t *testing.T) {
 		{lines("S3", keys+", 's3.path-style-access' = 'maybe'", "s3://b"), "must be true or false"},
 		{lines("GCS", "'credentials_json' = '{{ secret a }}'", "gs://b"), ""},
 		{lines("AZURE_BLOB", "'connection_string' = '{{ secret a }}'", "abfss://b"), ""},
+		{lines("AZURE_BLOB", "'account_key' = 'a2V5'", "abfss://b"), "LOCATION must name an account"},
+		{lines("AZURE_BLOB", "'account_key' = 'a2V5'", "abfss://b@account.dfs.core.windows.net"), ""},
+		{lines("S3", keys, "s3://b/"+strings.Repeat("x", 1000)), "LOCATION is too long"},
+		{iceberg("lake/t"), "LOCATION must start with s3:// or s3a:// for ON S3"},
+		{iceberg("gs://lake/t"), "LOCATION must start with s3:// or s3a:// for ON S3"},
+		{iceberg("s3://lake/../t"), "LOCATION must have no level"},
 		{lines("AZURE_BLOB", "'account_key' = '!'", "abfss://b"), "must have a key in Base64"},
 		{lines("FOLDER", "'path' = '/var/lake'", "a/b"), ""},
 		{lines("FOLDER", "'path' = '/var/lake'", strings.Repeat("x", 256)), "more than 255 bytes"},
@@ -53,4 +68,16 @@ func TestSinksOfFilesAreJudgedBeforehand(t *testing.T) {
 	} {
 		says(t, c[0], c[1])
 	}
+}
+
+func TestAStoredLocationThatCannotWorkStaysAndIsTold(t *testing.T) {
+	const archive = "CREATE OR REPLACE EMITTER x FROM r TO ICEBERG ON S3 c TABLE t LOCATION 'lake/t' CATALOG k COMMIT EACH 1m MAX SIZE 1MiB;"
+	empty, _ := registry.NewGraph("d", nil)
+	stored, err := empty.Apply(statements(t, declarations+"CREATE CLIENT c TYPE S3 CONFIG {}; CREATE CLIENT k TYPE ICEBERG_REST CONFIG {'uri' = 'https://h'};"+archive), registry.Options{})
+	require.NoError(t, err)
+	checker := clientcheck.Checker{Connectors: Checks()}
+	_, err = stored.Graph.Apply(statements(t, archive+"ALTER EMITTER x ADD FROM other;"), registry.Options{ContentCheck: checker})
+	require.NoError(t, err)
+	m, _ := stored.Graph.Find(model.Key{Kind: model.KindEmitter, Name: "x"})
+	require.Equal(t, []string{"emitter 'x': LOCATION must start with s3:// or s3a:// for ON S3"}, checker.Stored(stored.Graph, m))
 }

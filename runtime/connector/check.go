@@ -30,11 +30,17 @@ type Checks struct {
 type Rules struct {
 	// Topic returns why the system never takes a topic or subject, as a predicate; empty when it may.
 	Topic func(name string) string
+	// Name returns why the name behind a keyword, or a Column, never works with an outline of the client, as a predicate;
+	// empty when it may.
+	Name func(outline *revision.Client, clause, name string) string
 	// Catalog judges the second client of a step.
 	Catalog Check
 	// Claim returns the client ids that a step takes with an outline of its client. No other step can have them.
 	Claim func(outline *revision.Client, step string, instances uint64) Claim
 }
+
+// Column is the clause of the names of VALUES.
+const Column = "a name of VALUES"
 
 // Claim is client ids at one broker.
 type Claim struct {

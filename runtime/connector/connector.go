@@ -212,6 +212,15 @@ type Sink interface {
 	Close(ctx context.Context) error
 }
 
+// ConnectingSink is a Sink with an external system. Its emitter tries that before it has a record.
+type ConnectingSink interface {
+	Sink
+	// Connect logs in, and looks for the queue, topic or table where that sends no record and creates nothing. A look that
+	// the login has no right to is no failure. It ends at once with the context. It is called only before the first Publish,
+	// and never beside another call.
+	Connect(ctx context.Context) error
+}
+
 // LossySink is a Sink whose success may mean no more than a place in a local queue.
 type LossySink interface {
 	// Undelivered returns, after Close, how many of its successes the other side never confirmed.

@@ -11,7 +11,7 @@
 //
 // A connector tells the memory budget what its client library holds through Holding, and bounds it.
 //
-// Main types: Source, Sink, BatchSink, Admission, Attempt, Held, Holding, Registry.
+// Main types: Source, Sink, ConnectingSink, BatchSink, Admission, Attempt, Held, Holding, Registry.
 //
 // # What connectors share
 //
@@ -36,8 +36,8 @@
 //
 //  1. Add its rule to spec/nspl, its entry to spec/connector, and a variant of one name to Source or Sink in both
 //     spec/model and spec/revision. Run "make generate".
-//  2. Write a package below this one with a SourceOpener or a SinkOpener. A sink with VALUES gets a Row in
-//     each message; it implements table.Database and leaves the rest to table.NewSink. One with COMMIT EACH gets a Part.
+//  2. Write a package below this one with a SourceOpener, or a SinkOpener of a ConnectingSink. A sink with VALUES gets a
+//     Row in each message; it implements table.Database and leaves the rest to table.NewSink. One with COMMIT EACH gets a Part.
 //  3. Add the four methods that the compiler asks for: the lowering in controlplane/planner/connector.go, the
 //     opener and the Check in cmd/connectors, and the fixture in the tests of package connectortest.
 //  4. Pass the conformance suite: go test ./runtime/connector/connectortest. It runs every mode and every form of

@@ -38,12 +38,16 @@ type emitter struct {
 	inputs     int // columns of the input
 	encoder    codec.Encoder
 	format     string // of the encoder, as failures name it
-	sink       connector.Sink
+	sink       connector.ConnectingSink
+	connects   bool   // the sink has an external system
+	trial      *trial // nil unless it may be running
 	buffer     *flush.Buffer
 	failed     *errorRoute
 	status     atomic.Pointer[Readiness]
-	sent       *edge
-	link       *connection
+	// blocked tells that rows have met the failure of status.
+	blocked bool
+	sent    *edge
+	link    *connection
 	// messages, their headers, outcomes and open (the rows of the messages) are reused for every batch.
 	messages []connector.Message
 	headers  []connector.Header
@@ -247,9 +251,7 @@ func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []failed
 		}
 		outcomes := e.outcomes[:len(messages)]
 		clear(outcomes)
-		working := e.task.watch.Begin(message.OccupationSink)
-		e.sink.Publish(sending, messages, outcomes)
-		e.task.watch.Resume(working)
+		e.transmit(sending, messages, outcomes)
 		if len(open) == b.Rows && !slices.ContainsFunc(outcomes, isFailure) {
 			// Common case: everything was confirmed at once.
 			b.Acks.Resolve(nil)
@@ -320,22 +322,26 @@ func payloadBytes(messages []connector.Message) int {
 
 // await reports an infrastructure failure and waits for the next try; false when the context ends.
 func (e *emitter) await(ctx context.Context, err error, backoff int64, count int) bool {
-	if postponed, is := errors.AsType[*connector.Postponed](err); is {
-		err, backoff = postponed.Cause, max(backoff, int64(postponed.For))
-	}
-	e.unready(err, time.Duration(backoff), count)
+	delay := e.unready(e.plan, err, time.Duration(backoff), count)
 	defer e.task.watch.Resume(e.task.watch.Begin(message.OccupationSink))
-	return clock.Sleep(ctx, time.Duration(backoff))
+	return clock.Sleep(ctx, delay)
 }
 
-// unready shows why the sink does not deliver, and reports it when that is news.
-func (e *emitter) unready(err error, backoff time.Duration, count int) {
+// unready shows why the sink does not deliver, and returns the delay until the next try. It reports a failure when that is
+// news, and again when the first rows have to wait for it.
+func (e *emitter) unready(plan *revision.Emitter, err error, backoff time.Duration, count int) time.Duration {
+	if postponed, is := errors.AsType[*connector.Postponed](err); is {
+		err, backoff = postponed.Cause, max(backoff, postponed.For)
+	}
 	previous := e.status.Swap(&Readiness{Err: err, Backoff: backoff, Since: time.Now()})
 	e.link.report(err)
 	e.task.generalErrors.Add(1)
-	if (previous == nil || previous.Ready) && e.plan.GeneralError == revision.ErrorActionLog {
+	news := previous == nil || previous.Ready || count > 0 && !e.blocked
+	e.blocked = count > 0
+	if news && plan.GeneralError == revision.ErrorActionLog {
 		e.task.general(report.GeneralError, err, count)
 	}
+	return backoff
 }
 
 func (e *emitter) ready() {
@@ -470,6 +476,7 @@ func (e *emitter) publishAll(ctx context.Context) {
 }
 
 func (e *emitter) stop(err error) {
+	e.endTrial(context.Background(), 0)
 	e.task.giveUpAll(e.withdraw(), err)
 	e.task.giveUpAll(e.stage.take(), err)
 	e.refusals.end(e.task.notices)

@@ -88,6 +88,8 @@ func (e *emitter) start() {
 	if e.offers.sink != nil {
 		e.offers.sink.Start()
 		e.ready()
+	} else if e.connects {
+		e.startTrial()
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/columnar"
+	"nervix/runtime/connector"
 	"nervix/runtime/node/flush"
 	"nervix/runtime/program"
 )
@@ -64,16 +65,17 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 	if err != nil {
 		return nil, openingFailure(planned.Identity, err)
 	}
-	work.sink = sink
+	_, connects := sink.current().(connector.ConnectingSink)
+	work.sink, work.connects = sink, connects || fault != nil
 	work.stage.policy, work.stage.used = commitOf(env, plan.Sink)
 	work.offers.bind(sink.current(), plan.Sink, output)
 	if fault != nil {
-		work.unready(fault, 0, 0)
+		work.unready(plan, fault, 0, 0)
 	}
 	return &Emitter{Task: task, work: work}, nil
 }
 
-// Readiness returns the state of the connection; nil before the first publication.
+// Readiness returns the state of the connection; nil until the first attempt has ended.
 func (e *Emitter) Readiness() *Readiness {
 	status := e.work.status.Load()
 	if status == nil || status.Ready {

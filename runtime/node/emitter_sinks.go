@@ -19,6 +19,14 @@ type framedSink struct {
 	buffer []byte
 }
 
+// Connect implements connector.ConnectingSink.
+func (s *framedSink) Connect(ctx context.Context) error {
+	if err := s.framer.Prepare(ctx); err != nil {
+		return err
+	}
+	return connect(ctx, s.Sink)
+}
+
 // Publish implements connector.Sink. While the schema is missing or unfit the records wait: the fault is not theirs.
 func (s *framedSink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	if err := s.framer.Prepare(ctx); err != nil {
@@ -53,6 +61,13 @@ func (s *framedSink) Undelivered() uint64 { return undeliveredOf(s.Sink) }
 
 // Trouble implements connector.TroubledSink.
 func (s *framedSink) Trouble() error { return troubleOf(s.Sink) }
+
+func connect(ctx context.Context, sink connector.Sink) error {
+	if connecting, is := sink.(connector.ConnectingSink); is {
+		return connecting.Connect(ctx)
+	}
+	return nil
+}
 
 func undeliveredOf(sink any) uint64 {
 	if lossy, is := sink.(connector.LossySink); is {

@@ -11,7 +11,6 @@ import (
 	"github.com/google/uuid"
 
 	"nervix/generated/failure"
-	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -158,9 +157,7 @@ func (e *emitter) store(ctx context.Context, parts []connector.Part) bool {
 		messages[i].Part = &parts[i]
 	}
 	for backoff := connector.NewBackoff(e.plan.Delivery.Retry); e.leaveDisowned(ctx, parts); {
-		working := e.task.watch.Begin(message.OccupationSink)
-		e.sink.Publish(ctx, messages, outcomes)
-		e.task.watch.Resume(working)
+		e.transmit(ctx, messages, outcomes)
 		if outcomes[0] == nil {
 			return true
 		}

@@ -80,7 +80,7 @@ func makeSource(ctx context.Context, env *Environment, task *Task, plan *revisio
 	return env.Connectors.Source(ctx, use.Name, config)
 }
 
-// openSink opens the sink of an emitter, or one that tries with every delivery; then fault tells why.
+// openSink opens the sink of an emitter, or one that tries with every call; then fault tells why.
 func openSink(ctx context.Context, env *Environment, task *Task, plan *revision.Emitter) (opened *reopeningSink, fault, err error) {
 	task.notices = newNotices(env, task.identity)
 	declared := driver.UseSink(plan.Sink).Client

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"crypto/sha256"
+	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -202,7 +203,7 @@ type reopeningSink struct {
 	mu      sync.Mutex // Publish and Close exclude each other
 	opened  connector.Sink
 	version [sha256.Size]byte
-	// failed tells that the last Publish has left records to be repeated, and looked when the secrets were last read.
+	// failed tells that the last call has failed for no fault of a record, and looked when the secrets were last read.
 	failed bool
 	looked time.Time
 	shown  atomic.Pointer[connector.Sink] // opened, for those who must not wait for Publish
@@ -222,10 +223,8 @@ func (s *reopeningSink) because(err error) error {
 	return (&failure.SinkNotStarted{Emitter: s.emitter}).WithCause(err)
 }
 
-// Publish opens the sink first, unless it is open.
-func (s *reopeningSink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+// prepare opens the sink, unless it is open and either works or has the present secrets.
+func (s *reopeningSink) prepare(ctx context.Context) error {
 	if s.opened != nil && (s.failed || troubleOf(s.opened) != nil && time.Since(s.looked) >= renewalPause) {
 		if s.looked = time.Now(); s.renewed(s.version) {
 			s.replace(ctx)
@@ -233,9 +232,33 @@ func (s *reopeningSink) Publish(ctx context.Context, messages []connector.Messag
 	}
 	if s.opened == nil {
 		if err := s.try(ctx); err != nil {
-			connector.Fill(outcomes, s.because(err))
-			return
+			return s.because(err)
 		}
+	}
+	return nil
+}
+
+// Connect implements connector.ConnectingSink, with the failures of Publish.
+func (s *reopeningSink) Connect(ctx context.Context) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := s.prepare(ctx); err != nil {
+		return err
+	}
+	err := connect(ctx, s.opened)
+	if s.failed = err != nil; s.failed && !errors.Is(err, failure.CodeSinkNotStarted) {
+		return (&failure.SinkUnavailable{Emitter: s.emitter}).WithCause(err)
+	}
+	return err
+}
+
+// Publish opens the sink first, unless it is open.
+func (s *reopeningSink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := s.prepare(ctx); err != nil {
+		connector.Fill(outcomes, err)
+		return
 	}
 	s.opened.Publish(ctx, messages, outcomes)
 	s.failed = slices.ContainsFunc(outcomes, func(outcome error) bool { return outcome != nil && !connector.IsRecordError(outcome) })

@@ -40,7 +40,7 @@ func (c Checker) Stored(graph *registry.Graph, m model.Model) (texts []string) {
 	}
 	for _, fault := range c.faults(graph, m, false) {
 		text := fault.Error()
-		if errors.Is(fault, failure.CodeUnfitTopic) {
+		if errors.Is(fault, failure.CodeUnfitTopic) || errors.Is(fault, failure.CodeMisplacedClause) {
 			text = violation.Owner(m.ModelKey()) + ": " + text
 		}
 		texts = append(texts, text)
@@ -57,7 +57,7 @@ func (c Checker) faults(graph *registry.Graph, m model.Model, provisional bool) 
 	if !is {
 		return nil
 	}
-	faults := slices.Concat(s.unfitClient(graph), s.unfitCatalog(graph), s.unfitTopic())
+	faults := slices.Concat(s.unfitClient(graph), s.unfitCatalog(graph), s.unfitTopic(), s.unfitNames(graph))
 	if !provisional {
 		faults = append(faults, c.sharedIDs(graph, s)...)
 	}

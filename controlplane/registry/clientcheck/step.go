@@ -2,6 +2,8 @@ package clientcheck
 
 import (
 	"errors"
+	"fmt"
+	"slices"
 
 	"nervix/controlplane/planner"
 	"nervix/controlplane/registry"
@@ -9,6 +11,7 @@ import (
 	catalogue "nervix/generated/connector"
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/generated/revision"
 	"nervix/runtime/connector"
 )
 
@@ -43,7 +46,7 @@ func (c Checker) step(m model.Model) (s step, is bool) {
 		_, unconfirmed := use.Mode.(*model.SinkNoAck)
 		clients, s = use.Clients, step{
 			Rules: c.Connectors.SinkRules[use.Name], check: c.Connectors.Sinks[use.Name],
-			path: "sink.", externals: use.Externals, confirms: !unconfirmed,
+			path: "sink.", externals: namesOf(m.Sink, use), confirms: !unconfirmed,
 		}
 	}
 	if s.check == nil || len(clients) == 0 {
@@ -51,6 +54,22 @@ func (c Checker) step(m model.Model) (s step, is bool) {
 	}
 	s.key, s.client, s.further = m.ModelKey(), clients[0], clients[1:]
 	return s, true
+}
+
+// namesOf returns all that a sink names at its system.
+func namesOf(sink model.Sink, use *catalogue.SinkUse) []catalogue.External {
+	names := slices.Clone(use.Externals)
+	switch sink := sink.(type) {
+	case *model.ParquetSink:
+		names = append(names, catalogue.External{Path: "objects.location", Clause: "LOCATION", Name: sink.Objects.Location})
+	case *model.LinesSink:
+		names = append(names, catalogue.External{Path: "objects.location", Clause: "LOCATION", Name: sink.Objects.Location})
+	default:
+	}
+	for i, value := range use.Columns {
+		names = append(names, catalogue.External{Path: fmt.Sprintf("values[%d].column", i), Clause: connector.Column, Name: value.Column})
+	}
+	return names
 }
 
 // find returns the client. One that is missing or of another type has a violation of its own.
@@ -108,9 +127,36 @@ func (s step) unfitTopic() []failure.Placed {
 	return nil
 }
 
+// unfitNames returns why the connector could never use names of the step with its client.
+func (s step) unfitNames(graph *registry.Graph) (faults []failure.Placed) {
+	if s.Name == nil {
+		return nil
+	}
+	outline, found := s.outline(graph)
+	if !found {
+		return nil
+	}
+	for _, external := range s.externals {
+		if reason := s.Name(outline, external.Clause, external.Name); reason != "" {
+			faults = append(faults, &failure.MisplacedClause{Clause: external.Clause, Requirement: reason, Place: failure.AtPath(s.path + external.Path)})
+		}
+	}
+	return faults
+}
+
+// outline is false for a client that has a violation of its own.
+func (s step) outline(graph *registry.Graph) (*revision.Client, bool) {
+	client, found := s.find(graph)
+	if !found {
+		return nil, false
+	}
+	outline, err := connector.Outline(planner.Client(client), graph.Domain())
+	return outline, err == nil
+}
+
 func (s step) claim(graph *registry.Graph) connector.Claim {
-	if client, found := s.find(graph); found && s.Claim != nil {
-		if outline, err := connector.Outline(planner.Client(client), graph.Domain()); err == nil {
+	if s.Claim != nil {
+		if outline, found := s.outline(graph); found {
 			return s.Claim(outline, s.key.Name, s.instances)
 		}
 	}

@@ -117,7 +117,7 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	connector.Fill(outcomes, errOpen)
-	err := s.prepare(ctx)
+	err := s.Connect(ctx)
 	for done := 0; err == nil && done < len(messages); {
 		done += s.fill(messages[done:], outcomes[done:])
 		err = s.write(ctx, s.lines)
@@ -142,8 +142,8 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	}
 }
 
-// prepare reads how the table is defined. A row that races with ALTER TABLE counts as written before it.
-func (s *sink) prepare(ctx context.Context) error {
+// Connect reads how the table is defined. A row that races with ALTER TABLE counts as written before it.
+func (s *sink) Connect(ctx context.Context) error {
 	answer, err := s.run(ctx, url.Values{}, s.describe, nil)
 	if err == nil && (s.shapes == nil || !bytes.Equal(answer, s.definition)) {
 		s.definition = answer

@@ -31,11 +31,15 @@ func (f fixtures) ClickhouseSink() SinkFixture {
 			Received: func() []connector.Message {
 				return messages(server.Must(t, "SELECT payload FROM "+name+" ORDER BY _block_number, _part_offset")...)
 			},
+			Misname: func() string {
+				name = "none"
+				return "UNKNOWN_TABLE"
+			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
 				config.Client = &revision.Client{Name: "c", Settings: []revision.Setting{{Key: "addr", Value: server.URL(proxy.Address)}}}
 				config.Sink, config.Columns = &revision.ClickhouseSink{Table: name, MaxBatch: 16}, []revision.Field{tabletest.Column("payload", datatype.KindString)}
 				sink, err := clickhouse.Open(t.Context(), config)
-				return asRows{sink}, err
+				return asRows{connecting(sink)}, err
 			},
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"go.uber.org/goleak"
+
+	"nervix/runtime/connector"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -14,5 +16,11 @@ type fixtures struct{ suite *testing.T }
 // Package application has the tests of producers and consumers.
 func (fixtures) ClientSource() SourceFixture { return nil }
 func (fixtures) ClientSink() SinkFixture     { return nil }
+
+// connecting lets the wrapper of a fixture keep Connect. It is nil for a sink that did not open.
+func connecting(sink connector.Sink) connector.ConnectingSink {
+	whole, _ := sink.(connector.ConnectingSink)
+	return whole
+}
 
 func TestEveryRunningConnectorConforms(t *testing.T) { Conform(t, fixtures{t}) }

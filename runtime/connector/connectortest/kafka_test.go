@@ -34,14 +34,18 @@ func (fixtures) KafkaSource() SourceFixture {
 
 func (fixtures) KafkaSink() SinkFixture {
 	return func(t *testing.T, _ string) SinkPeer {
-		b := newKafkaBroker(t)
+		b, topic := newKafkaBroker(t), "t"
 		return SinkPeer{
 			Server: b, Received: b.received, Refused: connector.Message{Payload: make([]byte, 5000)}, Refusal: failure.CodeMessageTooLarge,
 			Obstruct: func() func() {
 				return b.cluster.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.Produce}, Topic: "t", Err: kerr.TopicAuthorizationFailed, Count: -1}).Remove
 			},
+			Misname: func() string {
+				topic = "none"
+				return "topic 'none' does not exist"
+			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
-				config.Client, config.Sink = b.client(), &revision.KafkaSink{Topic: "t"}
+				config.Client, config.Sink = b.client(), &revision.KafkaSink{Topic: topic}
 				return kafka.System().OpenSink(t.Context(), config)
 			},
 		}
@@ -64,7 +68,7 @@ func newKafkaBroker(t *testing.T) *kafkaBroker {
 }
 
 func (b *kafkaBroker) Start() {
-	cluster, err := kfake.NewCluster(kfake.Ports(int(b.address.Port())), kfake.DataDir(b.store), kfake.SeedTopics(1, "t"))
+	cluster, err := kfake.NewCluster(kfake.Ports(int(b.address.Port())), kfake.DataDir(b.store), kfake.SeedTopics(1, "t"), kfake.AllowAutoTopicCreation())
 	require.NoError(b.t, err)
 	b.cluster, b.address = cluster, netip.MustParseAddrPort(cluster.ListenAddrs()[0])
 }

@@ -26,7 +26,12 @@ func (fixtures) IcebergSink() SinkFixture {
 	return func(t *testing.T, _ string) SinkPeer {
 		cloud := laketest.NewCloud(t, nil)
 		location := cloud.Create("s3://lake", laketest.Table{Name: "d.t", Columns: []string{"payload string required"}})
-		peer := staged(t, cloud, "S3", lake.OpenIceberg, &revision.IcebergSink{Table: "t", Location: location})
+		plan := &revision.IcebergSink{Table: "t", Location: location}
+		peer := staged(t, cloud, "S3", lake.OpenIceberg, plan)
+		peer.Misname = func() string {
+			plan.Table = "none"
+			return "table 'd.none' does not exist"
+		}
 		peer.Refused, peer.Refusal = connector.Message{}, failure.CodeRowRefused
 		peer.Received = func() []connector.Message { return ofRows(t, cloud.Scan("d.t")) }
 		return peer
@@ -59,12 +64,16 @@ func staged(t *testing.T, cloud *laketest.Cloud, system string, open connector.S
 	return SinkPeer{
 		Server:   cloud,
 		Obstruct: func() func() { return cloud.Play(laketest.Refuse(http.StatusBadRequest, "<Code>QuotaExceeded</Code>")) },
+		Misname: func() string {
+			cloud.Play(laketest.Refuse(http.StatusNotFound, "<Code>NoSuchBucket</Code>"))
+			return "NoSuchBucket"
+		},
 		Open: func(config connector.SinkConfig) (connector.Sink, error) {
 			config.Client, config.Catalog, config.Notices = cloud.Client(system), cloud.Client("ICEBERG_REST"), new(Heard).Notices()
 			config.Sink, config.Columns = plan, []revision.Field{tabletest.Column("payload", datatype.KindString)}
 			sink, err := open(t.Context(), config)
 			_, partitioned := plan.(*revision.ParquetSink)
-			return asCommits{sink, partitioned}, err
+			return asCommits{connecting(sink), partitioned}, err
 		},
 	}
 }
@@ -80,7 +89,7 @@ func ofRows(t *testing.T, rows []string) []connector.Message {
 
 // asCommits makes each Publish a commit, with the payloads as its text and as one column. Only a long payload has another partition.
 type asCommits struct {
-	connector.Sink
+	connector.ConnectingSink
 	partitioned bool
 }
 
@@ -96,7 +105,7 @@ func (s asCommits) Publish(ctx context.Context, messages []connector.Message, ou
 	if part.Columns = []arrow.Array{texts.NewArray()}; s.partitioned {
 		part.Partitions = []*array.String{levels.NewStringArray()}
 	}
-	s.Sink.Publish(ctx, []connector.Message{{Part: part}}, outcomes[:1])
+	s.ConnectingSink.Publish(ctx, []connector.Message{{Part: part}}, outcomes[:1])
 	if connector.Fill(outcomes, outcomes[0]); outcomes[0] == nil {
 		for row, why := range part.Left {
 			outcomes[row] = &connector.RecordError{Cause: why}

@@ -34,12 +34,16 @@ func (f fixtures) MongoDBSink() SinkFixture {
 				}
 				return list
 			},
+			Misname: func() string {
+				name = "none"
+				return "collection 'none' does not exist"
+			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
 				config.Client = &revision.Client{Name: "c", Settings: []revision.Setting{{Key: "addr", Value: server.URL(proxy.Address)}, {Key: "database", Value: tabletest.Name}}}
 				config.Sink = &revision.MongoDBSink{Collection: name, MaxBatch: 16}
 				config.Columns = []revision.Field{tabletest.Column("payload", datatype.KindString)}
 				sink, err := mongodb.Open(t.Context(), config)
-				return asRows{sink}, err
+				return asRows{connecting(sink)}, err
 			},
 		}
 	}

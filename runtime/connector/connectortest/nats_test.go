@@ -49,9 +49,9 @@ func (fixtures) JetStreamSource() SourceFixture {
 }
 
 func (fixtures) NatsSink() SinkFixture {
-	return func(t *testing.T, _ string) SinkPeer {
-		b := newNatsBroker(t)
-		return SinkPeer{
+	return func(t *testing.T, mode string) SinkPeer {
+		b, subject := newNatsBroker(t), "out"
+		peer := SinkPeer{
 			Server: b, Received: b.received, Refused: connector.Message{Payload: make([]byte, 5000)}, Refusal: failure.CodeMessageTooLarge,
 			Obstruct: func() func() {
 				limit := func(messages int64) {
@@ -64,10 +64,17 @@ func (fixtures) NatsSink() SinkFixture {
 				return func() { limit(-1) }
 			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
-				config.Client, config.Sink = b.client(), &revision.NatsSink{Subject: "out"}
+				config.Client, config.Sink = b.client(), &revision.NatsSink{Subject: subject}
 				return nats.System().OpenSink(t.Context(), config)
 			},
 		}
+		if mode != "NO_ACK" {
+			peer.Misname = func() string {
+				subject = "none"
+				return "no stream found for given subject 'none'"
+			}
+		}
+		return peer
 	}
 }
 

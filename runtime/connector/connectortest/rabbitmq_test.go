@@ -50,6 +50,7 @@ func (f fixtures) RabbitMQSource() SourceFixture {
 func (f fixtures) RabbitMQSink() SinkFixture {
 	return func(t *testing.T, _ string) SinkPeer {
 		queue, proxy, client := f.rabbitQueue(t)
+		name := queue.Name
 		return SinkPeer{
 			Server: proxy, Received: queue.Taken, LastHeader: true,
 			Refused: connector.Message{Payload: make([]byte, rabbitmqtest.Largest+1)}, Refusal: failure.CodeMessageTooLarge,
@@ -57,8 +58,12 @@ func (f fixtures) RabbitMQSink() SinkFixture {
 				queue.Delete()
 				return func() { queue.Declare() }
 			},
+			Misname: func() string {
+				name = "none"
+				return "queue 'none' does not exist"
+			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
-				config.Client, config.Sink = client, &revision.RabbitMQSink{Queue: queue.Name}
+				config.Client, config.Sink = client, &revision.RabbitMQSink{Queue: name}
 				return rabbitmq.OpenSink(t.Context(), config)
 			},
 		}

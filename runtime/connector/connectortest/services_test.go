@@ -90,18 +90,18 @@ func (fixtures) SentrySink() SinkFixture {
 				config.Client = &revision.Client{Name: "c", Settings: []revision.Setting{{Key: "dsn", Value: "http://key@" + s.address + "/1"}}}
 				config.Sink = &revision.SentrySink{}
 				sink, err := web.OpenSentry(t.Context(), config)
-				return wrapping{sink}, err
+				return wrapping{connecting(sink)}, err
 			},
 		}
 	}
 }
 
-type wrapping struct{ connector.Sink }
+type wrapping struct{ connector.ConnectingSink }
 
 func (w wrapping) Publish(ctx context.Context, list []connector.Message, outcomes []error) {
 	events := make([]connector.Message, len(list))
 	for i := range list {
 		events[i].Payload, _ = json.Marshal(wrapped{string(list[i].Payload)})
 	}
-	w.Sink.Publish(ctx, events, outcomes)
+	w.ConnectingSink.Publish(ctx, events, outcomes)
 }

@@ -31,6 +31,9 @@ type SinkPeer struct {
 	// Obstruct lets the running system refuse every record, as a full queue or a missing right does. It is called after
 	// one record has arrived. A sink without an ACK mode needs none.
 	Obstruct func() (mend func())
+	// Misname lets Open name a queue, topic, table or bucket that does not exist, and returns a part of the failure. It is nil
+	// where a sink cannot look for one.
+	Misname func() (text string)
 	// LastHeader is that of SourcePeer.
 	LastHeader bool
 }
@@ -40,6 +43,7 @@ func conformSink(t *testing.T, declared *driver.Sink, fixture SinkFixture) {
 		"keeps order over batches":         (*sinkTest).order,
 		"refuses one record alone":         (*sinkTest).refusal,
 		"starts while its system is away":  (*sinkTest).awayAtStart,
+		"connects without a record":        (*sinkTest).connects,
 		"survives a restart of its system": (*sinkTest).restarted,
 	}
 	if declared.Headers {
@@ -165,6 +169,29 @@ func (s *sinkTest) awayAtStart() {
 	s.peer.Server.Stop()
 	s.openImpatient()
 	s.outage()
+}
+
+func (s *sinkTest) connect() error {
+	require.Implements(s.t, (*connector.ConnectingSink)(nil), s.sink)
+	return s.sink.(connector.ConnectingSink).Connect(s.t.Context())
+}
+
+func (s *sinkTest) connects() {
+	s.peer.Server.Stop()
+	end := s.open()
+	require.Error(s.t, s.connect())
+	s.peer.Server.Start()
+	eventually(s.t, "a connection", func() bool { return s.connect() == nil })
+	require.Empty(s.t, s.received())
+	s.succeed(messages("a"))
+	end()
+	s.expect("a")
+	if s.peer.Misname != nil {
+		text := s.peer.Misname()
+		s.open()
+		require.ErrorContains(s.t, s.connect(), text)
+		require.ErrorContains(s.t, s.connect(), text, "the look has created it")
+	}
 }
 
 func (s *sinkTest) restarted() {

@@ -38,6 +38,7 @@ func (fixtures) SQSSource() SourceFixture {
 func (fixtures) SQSSink() SinkFixture {
 	return func(t *testing.T, mode string) SinkPeer {
 		service, proxy, client := sqsQueue(t)
+		queue := map[string]string{"SINGLE": "", "BATCH": "http://" + service.Address + "/0/"}[mode] + "q" // by its name, or by its URL
 		return SinkPeer{
 			Server: proxy, LastHeader: true, Refused: messages(strings.Repeat("x", sqstest.Largest+1))[0], Refusal: failure.CodeMessageDeclined,
 			Obstruct: func() func() {
@@ -54,8 +55,12 @@ func (fixtures) SQSSink() SinkFixture {
 				}
 				return list
 			},
+			Misname: func() string {
+				queue += "none"
+				return "there is no such queue"
+			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
-				config.Client, config.Sink = client, &revision.SQSSink{Queue: "q", Batch: mode == "BATCH"}
+				config.Client, config.Sink = client, &revision.SQSSink{Queue: queue, Batch: mode == "BATCH"}
 				return sqs.OpenSink(t.Context(), config)
 			},
 		}

@@ -46,11 +46,15 @@ func (f fixtures) table(start func(servertest.T) *tabletest.Database, open conne
 			Received: func() []connector.Message {
 				return messages(database.Must(t, "SELECT payload FROM "+name+" ORDER BY place")...)
 			},
+			Misname: func() string {
+				name = "missing_table"
+				return name
+			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
 				config.Client = &revision.Client{Name: "c", Settings: []revision.Setting{{Key: "addr", Value: database.URL(gate.Address)}}}
 				config.Sink, config.Columns = plan(name), []revision.Field{tabletest.Column("payload", datatype.KindString)}
 				sink, err := open(t.Context(), config)
-				return asRows{sink}, err
+				return asRows{connecting(sink)}, err
 			},
 		}
 	}
@@ -66,7 +70,7 @@ func (l lasting) Cleanup(clean func()) { l.suite.Cleanup(clean) }
 func (l lasting) TempDir() string      { return l.suite.TempDir() }
 
 // asRows makes each payload a row of one column.
-type asRows struct{ connector.Sink }
+type asRows struct{ connector.ConnectingSink }
 
 func (s asRows) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	texts := array.NewStringBuilder(memory.DefaultAllocator)
@@ -77,5 +81,5 @@ func (s asRows) Publish(ctx context.Context, messages []connector.Message, outco
 	for i := range rows {
 		rows[i].Row = &connector.Row{Columns: columns, Index: int32(i)}
 	}
-	s.Sink.Publish(ctx, rows, outcomes)
+	s.ConnectingSink.Publish(ctx, rows, outcomes)
 }

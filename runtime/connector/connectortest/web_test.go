@@ -34,20 +34,20 @@ func (fixtures) HTTPSink() SinkFixture {
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
 				config.Client, config.Sink = s.client("http", ""), &revision.HTTPSink{MediaType: "text/plain", Fixed: true}
 				sink, err := web.OpenSink(t.Context(), config)
-				return posting{sink}, err
+				return posting{connecting(sink)}, err
 			},
 		}
 	}
 }
 
 // posting gives messages the method and path that an emitter computes.
-type posting struct{ connector.Sink }
+type posting struct{ connector.ConnectingSink }
 
 func (p posting) Publish(ctx context.Context, list []connector.Message, outcomes []error) {
 	for i := range list {
 		list[i].Attributes = &connector.Attributes{Method: http.MethodPost, Path: "/out"}
 	}
-	p.Sink.Publish(ctx, list, outcomes)
+	p.ConnectingSink.Publish(ctx, list, outcomes)
 }
 
 func (fixtures) HTTPSource() SourceFixture {

@@ -7,8 +7,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"nervix/generated/failure"
 	"nervix/runtime/connector"
@@ -74,6 +76,38 @@ func (p *producer) open() error {
 	p.limits.batch = int64(batch)
 	p.client, p.released = client, p.config.Holding.Watch(client.BufferedProduceBytes)
 	return nil
+}
+
+// look asks for the topic without making it, which the requests of the client library would do. A topic that the first
+// record will make is not missing.
+func (p *producer) look(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	request := kmsg.NewPtrMetadataRequest()
+	request.Topics = []kmsg.MetadataRequestTopic{{Topic: &p.topic}}
+	answer, err := request.RequestWith(ctx, p.client)
+	if err = p.watch.cause(err); errors.Is(err, context.DeadlineExceeded) {
+		return errors.New("no broker answered within " + probeTimeout.String())
+	}
+	if err != nil || len(answer.Topics) == 0 {
+		return err
+	}
+	err = kerr.ErrorForCode(answer.Topics[0].ErrorCode)
+	if errors.Is(err, kerr.UnknownTopicOrPartition) && len(answer.Brokers) > 0 && p.makesTopic(ctx, answer.Brokers[0].NodeID) {
+		return nil
+	}
+	return missing(err, p.topic)
+}
+
+// makesTopic reports whether the settings ask for a missing topic to be made, and a broker says that it does so.
+func (p *producer) makesTopic(ctx context.Context, broker int32) bool {
+	if asks, _ := p.client.OptValue(kgo.AllowAutoTopicCreation).(bool); !asks {
+		return false
+	}
+	brokers, _ := kadm.NewClient(p.client).DescribeBrokerConfigs(ctx, broker) // a login may have no right to them
+	return len(brokers) > 0 && slices.ContainsFunc(brokers[0].Configs, func(setting kadm.Config) bool {
+		return setting.Key == "auto.create.topics.enable" && setting.MaybeValue() == "true"
+	})
 }
 
 // close drops the client with what it still has queued.

@@ -190,3 +190,11 @@ func TestTheValuesOfLibrdkafkaAreAccepted(t *testing.T) {
 		}
 	}
 }
+
+func TestATopicThatTheFirstRecordWillMakeIsNotMissing(t *testing.T) {
+	at := address(broker(t, kfake.AllowAutoTopicCreation(), kfake.BrokerConfigs(map[string]string{"auto.create.topics.enable": "true"})))
+	require.NoError(t, openSinkTo(t, at, revision.Delivery{Mode: revision.AckModeNoAck}).(*queue).Connect(t.Context()))
+	strict := openSinkTo(t, at, revision.Delivery{Mode: revision.AckModeNoAck}, "allow.auto.create.topics", "false").(*queue)
+	require.ErrorIs(t, strict.Connect(t.Context()), failure.CodeExternalMissing)
+	require.ErrorIs(t, strict.Trouble(), failure.CodeExternalMissing, "a record that is only queued would hide it")
+}

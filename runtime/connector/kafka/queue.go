@@ -62,6 +62,19 @@ func (q *queue) held() int64 {
 	return q.bytes
 }
 
+// Connect implements connector.ConnectingSink. A failure stays the trouble until a record has arrived, because Publish knows of none.
+func (q *queue) Connect(ctx context.Context) error {
+	err := q.producer.look(ctx)
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if err == nil {
+		q.trouble = nil
+	} else if ctx.Err() == nil {
+		q.trouble = q.producer.explain(err)
+	}
+	return err
+}
+
 // Publish queues the messages that have room.
 func (q *queue) Publish(_ context.Context, messages []connector.Message, outcomes []error) {
 	records := toRecords(messages, q.producer.config.Emitter)

@@ -47,6 +47,9 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	return &sink{producer: p}, p.open()
 }
 
+// Connect implements connector.ConnectingSink.
+func (s *sink) Connect(ctx context.Context) error { return s.producer.look(ctx) }
+
 // Publish produces the messages.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()

@@ -6,11 +6,9 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/lake/storage"
 )
@@ -37,10 +35,6 @@ type appender struct {
 	remote  storage.Remote
 	catalog *catalog
 	draft   draft
-
-	// endProbe waits for the goroutine that looks at the table until the first commit. trouble is what that has found.
-	endProbe func()
-	trouble  atomic.Pointer[error]
 }
 
 // OpenIceberg opens TO ICEBERG.
@@ -60,38 +54,20 @@ func OpenIceberg(_ context.Context, config connector.SinkConfig) (connector.Sink
 	if a.catalog, err = openCatalog(config.Catalog, config.Client, name); err != nil {
 		return nil, err
 	}
-	a.sink = newSink(config, a.remote)
-	var probe sync.WaitGroup
-	probing, cancel := context.WithCancel(context.Background())
-	probe.Go(func() { a.probe(probing) })
-	a.endProbe = func() { cancel(); probe.Wait() }
+	a.sink = newSink(config, a.remote, below)
 	return a, nil
 }
 
-// probe lets DESCRIBE tell of a missing or unfit table long before the first commit is due.
-func (a *appender) probe(ctx context.Context) {
-	defer a.trouble.Store(nil)
-	for backoff := connector.NewBackoff(a.config.Delivery.Retry); ; {
-		loaded, err := a.catalog.load(ctx)
-		if err == nil {
-			_, err = a.table(loaded)
-		}
-		if err == nil || ctx.Err() != nil {
-			return
-		}
-		err = (&failure.SinkNotStarted{Emitter: a.config.Emitter}).WithCause(err)
-		if a.trouble.Store(&err); !clock.Sleep(ctx, backoff.Next()) {
-			return
-		}
+// Connect implements connector.ConnectingSink.
+func (a *appender) Connect(ctx context.Context) error {
+	loaded, err := a.catalog.load(ctx)
+	if err == nil {
+		_, err = a.table(loaded)
 	}
-}
-
-// Trouble implements connector.TroubledSink.
-func (a *appender) Trouble() error {
-	if err := a.trouble.Load(); err != nil {
-		return *err
+	if err != nil {
+		return (&failure.SinkNotStarted{Emitter: a.config.Emitter}).WithCause(err)
 	}
-	return nil
+	return a.sink.Connect(ctx)
 }
 
 // table judges a table as it is defined now.
@@ -108,7 +84,6 @@ func (a *appender) table(loaded *metadata) (*table, error) {
 
 // Publish implements connector.Sink.
 func (a *appender) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
-	a.endProbe()
 	a.publish(messages, outcomes, func(parts []*connector.Part) (err error) {
 		for range races {
 			if err = a.attempt(ctx, parts); !errors.Is(err, errOvertaken) {
@@ -156,7 +131,6 @@ func (a *appender) attempt(ctx context.Context, parts []*connector.Part) error {
 
 // Close implements connector.Sink.
 func (a *appender) Close(ctx context.Context) error {
-	a.endProbe()
 	a.catalog.Close()
 	return a.sink.Close(ctx)
 }

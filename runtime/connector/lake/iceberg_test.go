@@ -11,7 +11,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -20,7 +19,6 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/connector/connectortest"
 	"nervix/runtime/connector/lake/laketest"
 	"nervix/runtime/connector/table/tabletest"
 )
@@ -196,15 +194,12 @@ func TestAnUnfitTableKeepsTheRowsWaiting(t *testing.T) {
 				}
 			}
 			s := open(t, OpenIceberg, tableConfig(cloud, "S3", ids))
-			trouble := s.Sink.(connector.TroubledSink).Trouble
-			require.Eventually(t, func() bool { return trouble() != nil }, connectortest.Patience, time.Millisecond)
-			require.ErrorContains(t, trouble(), "table 'd.t' "+reason)
+			require.ErrorContains(t, s.Sink.(connector.ConnectingSink).Connect(t.Context()), "table 'd.t' "+reason)
 			part := s.rows(`[1]`)
 			require.ErrorIs(t, s.commit(part), failure.CodeUnfitTable)
 			require.Empty(t, cloud.Objects(""))
 			cloud.Create("s3://lake", idTable)
 			require.NoError(t, s.commit(part))
-			require.NoError(t, trouble())
 			require.Equal(t, []string{`{"id":1}`}, cloud.Scan("d.t"))
 		})
 	}

@@ -29,6 +29,32 @@ type Folders []string
 // CheckObjects is the Check of TO PARQUET and TO LINES.
 func CheckObjects(client *revision.Client, _ bool) error { return storage.Check(client) }
 
+// ObjectRules are those of TO PARQUET and TO LINES.
+func ObjectRules() connector.Rules { return connector.Rules{Name: locationFault} }
+
+// IcebergRules are those of TO ICEBERG.
+func IcebergRules() connector.Rules {
+	return connector.Rules{Catalog: CheckCatalog, Name: locationFault}
+}
+
+func locationFault(client *revision.Client, clause, text string) string {
+	if clause != "LOCATION" {
+		return ""
+	}
+	below, fault := location.Parse(client.System, text)
+	switch {
+	case fault != "":
+		return fault
+	case tooLong(below):
+		return "is too long"
+	case storage.LacksAccount(client, below):
+		return "must name an account, as in abfss://container@account.dfs.core.windows.net, because its client has no account_name"
+	}
+	return ""
+}
+
+func tooLong(below location.Location) bool { return len(below.Key)+1+nameLength > mostKey }
+
 // format turns rows into files.
 type format interface {
 	// sift leaves out the rows that no file can hold.
@@ -41,7 +67,6 @@ type objects struct {
 	*sink
 	format    format
 	extension string
-	below     location.Location
 	levels    []string
 }
 
@@ -50,14 +75,14 @@ func (f Folders) open(config connector.SinkConfig, plan *revision.Objects, forma
 	if err != nil {
 		return nil, err
 	}
-	if len(below.Key)+1+nameLength > mostKey {
+	if tooLong(below) {
 		return nil, &failure.UnfitLocation{Location: plan.Location, Reason: "is too long"}
 	}
 	store, err := storage.Open(config.Client, below, f)
 	if err != nil {
 		return nil, err
 	}
-	return &objects{sink: newSink(config, store), format: format, extension: extension, below: below, levels: plan.Partitions}, nil
+	return &objects{sink: newSink(config, store, below), format: format, extension: extension, levels: plan.Partitions}, nil
 }
 
 // Publish implements connector.Sink.

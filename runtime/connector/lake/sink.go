@@ -22,6 +22,7 @@ const manyFiles = 100
 type sink struct {
 	config  connector.SinkConfig
 	store   storage.Store
+	below   location.Location
 	held    atomic.Int64
 	unwatch func()
 
@@ -37,11 +38,14 @@ type file struct {
 	content []byte
 }
 
-func newSink(config connector.SinkConfig, store storage.Store) *sink {
-	s := &sink{config: config, store: store}
+func newSink(config connector.SinkConfig, store storage.Store, below location.Location) *sink {
+	s := &sink{config: config, store: store, below: below}
 	s.unwatch = config.Holding.Watch(s.held.Load)
 	return s
 }
+
+// Connect implements connector.ConnectingSink.
+func (s *sink) Connect(ctx context.Context) error { return storage.Reach(ctx, s.store, s.below) }
 
 // publish is Publish for a sink that stores parts by commit.
 func (s *sink) publish(messages []connector.Message, outcomes []error, commit func([]*connector.Part) error) {

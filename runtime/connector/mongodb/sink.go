@@ -42,6 +42,16 @@ type sink struct {
 	exampleDeletes bool
 }
 
+// Rules returns those of the sink.
+func Rules() connector.Rules {
+	return connector.Rules{Name: func(_ *revision.Client, clause, name string) string {
+		if clause == connector.Column && unfit(name) {
+			return unfitName
+		}
+		return ""
+	}}
+}
+
 // Open checks the client and prepares a sink. It does not connect.
 func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
 	plan, is := config.Sink.(*revision.MongoDBSink)
@@ -69,7 +79,7 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	err := s.prepare(ctx)
+	err := s.Connect(ctx)
 	// What stands behind a refused row is sent again, so commands are short while refusals are many.
 	for most := s.maxBatch; err == nil && len(messages) > 0; {
 		var settled int
@@ -85,10 +95,11 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	}
 }
 
-func (s *sink) prepare(ctx context.Context) error {
+// Connect implements connector.ConnectingSink.
+func (s *sink) Connect(ctx context.Context) error {
 	for _, field := range s.statements.fields {
 		if unfit(field.Name) {
-			return errors.New("the name '" + field.Name + "' of VALUES is empty, begins with $ or holds a dot; write a nested document as a JSON value")
+			return errors.New("the name '" + field.Name + "' of VALUES " + unfitName)
 		}
 	}
 	return s.collection.prepare(ctx)

@@ -196,6 +196,8 @@ func (v *values) name(to []byte) ([]byte, error) {
 	return append(to, 0), nil
 }
 
+const unfitName = "is empty, begins with $ or holds a dot; write a nested document as a JSON value"
+
 // unfit reports whether a name would mean one thing in an insert and another in an update.
 func unfit(name string) bool {
 	return name == "" || name[0] == '$' || strings.ContainsAny(name, ".\x00")

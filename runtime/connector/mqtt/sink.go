@@ -65,7 +65,7 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	if !s.open(messages, outcomes) {
 		return
 	}
-	err := s.connect(ctx)
+	err := s.Connect(ctx)
 	if err == nil {
 		p := s.publisher
 		defer context.AfterFunc(ctx, func() { _ = p.cut(context.Cause(ctx)) })()
@@ -113,9 +113,9 @@ func target(topic string, message *connector.Message) (_ string, retain bool) {
 	return topic, a != nil && a.Retain
 }
 
-// connect makes sure of a connection. Its session is clean: the emitter sends an unconfirmed record as a new
+// Connect makes sure of a connection. Its session is clean: the emitter sends an unconfirmed record as a new
 // message, which a broker that remembered the packet identifier would take for the old one and drop.
-func (s *sink) connect(ctx context.Context) error {
+func (s *sink) Connect(ctx context.Context) error {
 	if s.publisher != nil {
 		if s.publisher.life.Err() == nil {
 			return nil

@@ -67,6 +67,19 @@ type database struct {
 	abandoned bool
 }
 
+// Rules returns those of the sink.
+func Rules() connector.Rules {
+	return connector.Rules{Name: func(client *revision.Client, clause, name string) string {
+		if space, _ := table.Split(name); clause != "TABLE" || space != "" {
+			return ""
+		}
+		if checked, _, err := read(connector.SettingsOf(client)); err == nil && checked.DBName == "" {
+			return "must name a database, as in 'shop.orders', because the address of its client has none"
+		}
+		return ""
+	}}
+}
+
 // Open checks the client and prepares a sink. It does not connect.
 func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
 	plan, ok := config.Sink.(*revision.MySQLSink)

@@ -32,6 +32,19 @@ func SourceRules() connector.Rules {
 	return connector.Rules{Topic: func(subject string) string { return subjectFault(subject, true) }}
 }
 
+// StreamRules are those of ingestors of JetStream.
+func StreamRules() connector.Rules {
+	return connector.Rules{Name: func(_ *revision.Client, clause, name string) string {
+		switch {
+		case clause == "SUBJECT":
+			return subjectFault(name, true)
+		case strings.ContainsAny(name, " \t\r\n.*>/\\"):
+			return "must hold no white space and none of . * > / \\"
+		}
+		return ""
+	}}
+}
+
 // SinkRules are those of emitters.
 func SinkRules() connector.Rules {
 	return connector.Rules{Topic: func(subject string) string { return subjectFault(subject, false) }}

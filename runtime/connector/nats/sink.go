@@ -35,6 +35,7 @@ type sink struct {
 	mu   sync.Mutex // Publish and Close exclude each other
 	conn *connection
 	js   jetstream.JetStream
+	used bool // Publish has been called
 	// looked is when the stream was asked how it keeps messages. secretive tells that it has not answered.
 	looked    time.Time
 	secretive bool
@@ -57,10 +58,28 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	}, nil
 }
 
+// Connect implements connector.ConnectingSink. A user without the right to ask for streams gets no answer.
+func (s *sink) Connect(ctx context.Context) error {
+	if err := s.connect(ctx); err != nil || s.delivery.Mode == revision.AckModeNoAck {
+		return err
+	}
+	limit, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	_, err := s.js.StreamNameBySubject(limit, s.subject)
+	if errors.Is(err, jetstream.ErrStreamNotFound) || errors.Is(err, nats.ErrNoResponders) || errors.Is(err, jetstream.ErrJetStreamNotEnabled) {
+		return &failure.NoStream{Subject: s.subject}
+	}
+	if s.forbidden() != nil {
+		s.disconnect(ctx) // it keeps its last error, which would be taken for that of a record
+	}
+	return nil
+}
+
 // Publish sends the messages; a closed sink connects again.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.used = true
 	defer func() {
 		if ctx.Err() != nil || s.forbidden() != nil {
 			s.disconnect(ctx) // the connection may be cut, or keeps its last error
@@ -247,7 +266,7 @@ func (s *sink) Close(ctx context.Context) error {
 	}
 	defer context.AfterFunc(ctx, s.conn.cut)()
 	var err error
-	if s.conn.IsConnected() {
+	if s.used && s.conn.IsConnected() {
 		limit, cancel := context.WithTimeout(ctx, s.window.Timeout)
 		defer cancel()
 		if err = s.conn.FlushWithContext(limit); err != nil {

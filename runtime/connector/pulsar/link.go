@@ -39,6 +39,8 @@ type link struct {
 	end     context.CancelCauseFunc
 	calls   sync.WaitGroup
 	notices *connector.Notices
+	// patience is how long call and close wait for the library, which goes on without them.
+	patience time.Duration
 	// trouble is why the library has last failed to connect.
 	trouble atomic.Pointer[error]
 }
@@ -47,7 +49,7 @@ func (b *broker) connect(ctx context.Context, notices *connector.Notices) (_ *li
 	if err = b.reach(ctx); err != nil {
 		return nil, err
 	}
-	l := &link{notices: notices}
+	l := &link{notices: notices, patience: farewell}
 	l.alive, l.end = context.WithCancelCause(context.Background())
 	l.Client, err = pulsar.NewClient(pulsar.ClientOptions{
 		URL: b.scheme + "://" + strings.Join(b.hosts, ","), TLSConfig: b.tls, Authentication: b.login, Description: "nervix",
@@ -79,7 +81,7 @@ func (l *link) call(ctx context.Context, request string, call func() error) erro
 	select {
 	case err := <-result:
 		return l.explain(request, err)
-	case <-time.After(farewell):
+	case <-time.After(l.patience):
 		return context.Cause(ctx)
 	}
 }
@@ -109,7 +111,7 @@ func (l *link) close() {
 	}()
 	select {
 	case <-closed:
-	case <-time.After(farewell):
+	case <-time.After(l.patience):
 	}
 }
 

@@ -72,6 +72,9 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	return s, nil
 }
 
+// Connect implements connector.ConnectingSink. A broker knows no connection without a producer, and may make the topic for that.
+func (s *sink) Connect(ctx context.Context) error { return s.open(ctx, 0) }
+
 // Publish sends the messages, each as an entry of its own. In a batch of the library one refusal would fail all.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()
@@ -81,7 +84,7 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 		if s.careful > 0 {
 			count, s.careful = 1, s.careful-1
 		}
-		err := s.open(ctx)
+		err := s.open(ctx, farewell)
 		if err != nil {
 			count, err = 0, s.unavailable(err)
 		} else {
@@ -94,8 +97,8 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	}
 }
 
-// open makes a producer, unless there is one that works.
-func (s *sink) open(ctx context.Context) error {
+// open makes a producer, unless there is one that works. patience is that of its link until it has had a message.
+func (s *sink) open(ctx context.Context, patience time.Duration) error {
 	if s.producer != nil && s.producer.alive.Err() == nil {
 		return nil
 	}
@@ -104,6 +107,7 @@ func (s *sink) open(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	l.patience = patience
 	p := &producer{link: l}
 	err = l.call(ctx, "the producer", func() (err error) {
 		p.sender, err = l.CreateProducer(pulsar.ProducerOptions{
@@ -123,6 +127,7 @@ func (s *sink) open(ctx context.Context) error {
 // send sets the outcomes of some messages, and returns the failure that is not that of a record.
 func (s *sink) send(ctx context.Context, messages []connector.Message, outcomes []error) error {
 	p := s.producer
+	p.patience = farewell
 	defer context.AfterFunc(ctx, func() { p.end(context.Cause(ctx)) })()
 	late := time.AfterFunc(s.window.Timeout, func() { p.end(&failure.Unconfirmed{Waited: s.window.Timeout}) })
 	defer late.Stop()

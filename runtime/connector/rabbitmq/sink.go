@@ -67,6 +67,28 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	return s, nil
 }
 
+// Connect implements connector.ConnectingSink. The look has a channel of its own, because a refusal closes that.
+func (s *sink) Connect(ctx context.Context) error {
+	if err := s.connect(ctx); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, silence)
+	defer cancel()
+	defer context.AfterFunc(ctx, s.line.cut)()
+	channel, err := s.line.conn.Channel()
+	if err == nil {
+		_, err = channel.QueueDeclarePassive(s.queue, false, false, false, false, nil)
+		_ = channel.Close() // the answer is there
+	}
+	switch answer, is := errors.AsType[*amqp.Error](err); {
+	case is && answer.Code == amqp.NotFound:
+		return &failure.ExternalMissing{Kind: "queue", Name: s.queue}
+	case s.line.IsClosed():
+		return explain("the look for the queue", err)
+	}
+	return nil
+}
+
 // Publish sends the messages; a closed sink connects again.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()

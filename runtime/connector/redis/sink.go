@@ -2,6 +2,7 @@ package redis
 
 import (
 	"context"
+	"errors"
 	"math"
 	"strings"
 	"sync"
@@ -56,15 +57,27 @@ func openSink(config connector.SinkConfig, silence time.Duration) (connector.Sin
 	return &sink{dialer: d, channel: plan.Channel, window: pipelined, emitter: config.Emitter, notices: config.Notices}, nil
 }
 
+// Connect implements connector.ConnectingSink. Only a command tells whether the server wants a login that the client lacks.
+func (s *sink) Connect(ctx context.Context) error {
+	err := s.connect(ctx)
+	if err == nil {
+		defer context.AfterFunc(ctx, s.conn.cut)()
+		_, err = s.conn.Do("PING")
+		if answer, refused := errors.AsType[redis.Error](err); refused && !strings.HasPrefix(string(answer), "NOAUTH") {
+			return nil
+		}
+	}
+	if err != nil {
+		s.disconnect()
+	}
+	return explain("the login", err)
+}
+
 // Publish sends the messages; a closed sink connects again.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	connect := s.connect
-	if s.stream != nil {
-		connect = s.connectForStream
-	}
-	err := connect(ctx)
+	err := s.connect(ctx)
 	if err == nil {
 		defer context.AfterFunc(ctx, s.conn.cut)()
 	}
@@ -82,6 +95,9 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 // connect makes sure of a connection. It leaves a replica, because the name of the server may lead to the new primary
 // by now. Where it finds a replica again, it warns and publishes there.
 func (s *sink) connect(ctx context.Context) (err error) {
+	if s.stream != nil {
+		return s.connectForStream(ctx)
+	}
 	if s.conn != nil && time.Since(s.checked) <= checkAge {
 		return nil
 	}

@@ -46,6 +46,18 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	return &sink{emitter: config.Emitter, batches: plan.Batch, queue: q}, nil
 }
 
+// Connect implements connector.ConnectingSink. A queue that is named by its URL needs no lookup, so it is asked for its attributes.
+func (s *sink) Connect(ctx context.Context) error {
+	if err := s.find(ctx); err != nil || !strings.Contains(s.name, "://") {
+		return err
+	}
+	_, err := call(ctx, s.queue, 0, "to look the queue up", s.service.GetQueueAttributes, &sqs.GetQueueAttributesInput{QueueUrl: s.url})
+	if strings.HasPrefix(codeOf(err), "AccessDenied") {
+		return nil
+	}
+	return err
+}
+
 // Publish makes one call after another. It ends with the first that leaves a message open, so a group keeps its order.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()

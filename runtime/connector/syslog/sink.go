@@ -67,7 +67,7 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	err := s.connect(ctx)
+	err := s.Connect(ctx)
 	if err == nil {
 		defer context.AfterFunc(ctx, s.line.cut)()
 	}
@@ -122,7 +122,8 @@ func (s *sink) write() error {
 	return err
 }
 
-func (s *sink) connect(ctx context.Context) error {
+// Connect implements connector.ConnectingSink. Without a datagram, UDP tells only whether the name resolves.
+func (s *sink) Connect(ctx context.Context) error {
 	if s.line != nil {
 		select {
 		case <-s.line.ended:
@@ -182,7 +183,7 @@ func (s *sink) disconnect() {
 func (s *sink) Close(ctx context.Context) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.line != nil && s.line.ended != nil {
+	if s.line != nil && s.line.ended != nil && s.line.used.Load() {
 		ctx, cancel := context.WithTimeout(ctx, farewell)
 		defer cancel()
 		defer context.AfterFunc(ctx, s.line.cut)()

@@ -112,6 +112,15 @@ func NewSink(config connector.SinkConfig, options Options, table string, maxBatc
 	return s
 }
 
+// Connect implements connector.ConnectingSink.
+func (s *sink) Connect(ctx context.Context) error {
+	err := s.prepare(ctx)
+	if err != nil {
+		s.disconnect(ctx)
+	}
+	return err
+}
+
 // Publish writes the rows of the messages chunk by chunk. It reads the definition of the table first, because a
 // server converts the form of an earlier type without an error. A row that races with ALTER TABLE counts as written before it.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {

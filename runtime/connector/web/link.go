@@ -50,6 +50,24 @@ func newLink(c *client) *link {
 	return &link{client: c, proxied: proxy != nil || err != nil}
 }
 
+// Connect implements connector.ConnectingSink. Any request may have an effect, so it only tries the server or its proxy, and hangs up.
+func (l *link) Connect(ctx context.Context) error {
+	if err := l.logIn(ctx); err != nil {
+		return err
+	}
+	defer l.hangUp()
+	proxy, err := l.transport.Proxy(&http.Request{URL: l.endpoint})
+	switch {
+	case err != nil:
+		return err
+	case proxy != nil:
+		l.conn, err = l.transport.DialContext(ctx, "tcp", address(proxy))
+	default:
+		err = l.dial(ctx, time.Now().Add(l.timeout))
+	}
+	return worded(err)
+}
+
 // call returns the answer to a request without its body. The request needs GetBody if it has one.
 func (l *link) call(ctx context.Context, request *http.Request) (*http.Response, error) {
 	deadline := time.Now().Add(l.timeout)
@@ -81,7 +99,7 @@ func (l *link) call(ctx context.Context, request *http.Request) (*http.Response,
 
 // address returns the host and the port of a URL, which may leave out that of its scheme.
 func address(of *url.URL) string {
-	return net.JoinHostPort(of.Hostname(), cmp.Or(of.Port(), map[string]string{"http": "80", "https": "443"}[of.Scheme]))
+	return net.JoinHostPort(of.Hostname(), cmp.Or(of.Port(), map[string]string{"http": "80", "https": "443", "socks5": "1080", "socks5h": "1080"}[of.Scheme]))
 }
 
 func origin(of *url.URL) string { return of.Scheme + "://" + strings.ToLower(address(of)) }

@@ -155,6 +155,12 @@ func (s *pusher) reach(ctx context.Context) ([]*receiver, error) {
 	}
 }
 
+// Connect implements connector.ConnectingSink.
+func (s *pusher) Connect(ctx context.Context) error {
+	_, err := s.reach(ctx)
+	return err
+}
+
 // Publish deals the messages out to the peers in turn. Those of a failed write, and all later ones, are repeated.
 func (s *pusher) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.publishing.Lock()

@@ -133,10 +133,8 @@ func TestEmittersOfFilesSayWhyTheyCannotStart(t *testing.T) {
 	p, cloud, folder := begun(t), laketest.NewCloud(t, nil), t.TempDir()
 	running := startLake(t, p, lakeClients(cloud.URL, cloud.URL), lakeIntake, "CREATE CLIENT disk TYPE FOLDER CONFIG {'path' = '"+folder+"'};",
 		"CREATE EMITTER missing FROM rows TO ICEBERG ON S3 store TABLE t LOCATION 's3://lake/plant.t' CATALOG tables "+rarely+";",
-		"CREATE EMITTER astray FROM rows TO ICEBERG ON S3 store TABLE t LOCATION 'gs://lake/plant.t' CATALOG tables "+rarely+";",
 		"CREATE EMITTER barred FROM rows TO PARQUET ON FOLDER disk LOCATION 'a' "+rarely+";")
 	running.shows("EMITTER missing", `transient error: failed to initialize .*table 'plant\.t' does not exist in the catalogue$`)
-	running.shows("EMITTER astray", `transient error: failed to initialize .*LOCATION 'gs://lake/plant\.t' must start with s3:// or s3a:// for ON S3$`)
 	running.shows("EMITTER barred", `transient error: failed to initialize .*lies within no folder that the server's --sink-folders allows$`)
 	require.Empty(t, cloud.Objects(""))
 	require.Empty(t, laketest.Folder(t, folder))

@@ -45,7 +45,7 @@ func openAzure(own connector.Settings, below location.Location) (Remote, error) 
 		settings.connection[strings.ToLower(strings.TrimSpace(name))] = strings.TrimSpace(value)
 	}
 	if strings.Contains(own.Get("connection_string"), connector.Unread) {
-		settings.connection = map[string]string{"accountkey": connector.Unread}
+		settings.connection = map[string]string{"accountname": connector.Unread, "accountkey": connector.Unread}
 	}
 	account, _ := settings.get("account_name", "accountname")
 	if account = cmp.Or(account, below.Account); account == "" {

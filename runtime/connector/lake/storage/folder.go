@@ -63,10 +63,24 @@ func (f *folder) open() (*os.Root, error) {
 	return allowed.OpenRoot(f.within)
 }
 
-// Put leaves the write behind when the context ends, because nothing interrupts a call to a disk that hangs.
 func (f *folder) Put(ctx context.Context, at location.Location, content []byte) error {
+	return leaving(ctx, func() error { return f.put(ctx, at, content) })
+}
+
+func (f *folder) reach(ctx context.Context) error {
+	return leaving(ctx, func() error {
+		root, err := f.open()
+		if err != nil {
+			return err
+		}
+		return root.Close()
+	})
+}
+
+// leaving leaves work behind when the context ends, because nothing interrupts a call to a disk that hangs.
+func leaving(ctx context.Context, work func() error) error {
 	done := make(chan error, 1)
-	go func() { done <- f.put(ctx, at, content) }()
+	go func() { done <- work() }()
 	select {
 	case err := <-done:
 		return err

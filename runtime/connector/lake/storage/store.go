@@ -2,6 +2,8 @@ package storage
 
 import (
 	"context"
+	"errors"
+	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -59,6 +61,31 @@ func OpenRemote(client *revision.Client, below location.Location) (Remote, error
 // Check judges the settings of a client for any location and any server.
 func Check(client *revision.Client) error {
 	_, err := Open(client, location.Location{Account: "any"}, []string{"/"})
+	return err
+}
+
+// LacksAccount reports whether a client of Azure that passes Check has no account, and neither has a location.
+func LacksAccount(client *revision.Client, below location.Location) bool {
+	if client.System != "AZURE_BLOB" || Check(client) != nil {
+		return false
+	}
+	_, err := OpenRemote(client, below)
+	return errors.Is(err, failure.CodeConnectorSettingMissing)
+}
+
+// ofTheStore are the codes of 403 and 404 that tell of more than one object.
+var ofTheStore = []string{"NoSuchBucket", "ContainerNotFound", "InvalidAccessKeyId", "SignatureDoesNotMatch", "AuthenticationFailed"}
+
+// Reach tries a store without a write. It asks for an object that does not exist, which a login need not have the right to.
+func Reach(ctx context.Context, store Store, below location.Location) error {
+	if local, is := store.(*folder); is {
+		return local.reach(ctx)
+	}
+	_, err := store.(Remote).Get(ctx, below.Below(unfinished))
+	refusal, is := errors.AsType[*Refusal](err)
+	if is && (refusal.Status == http.StatusNotFound || refusal.Status == http.StatusForbidden) && !slices.Contains(ofTheStore, refusal.Code) {
+		return nil
+	}
 	return err
 }
 

@@ -173,6 +173,8 @@ func (s *Service) answer(call *Call) (answer object, code string) {
 	switch call.Operation {
 	case "GetQueueUrl":
 		return object{"QueueUrl": "http://" + s.Address + "/0/" + queue}, ""
+	case "GetQueueAttributes":
+		return object{}, ""
 	case "ReceiveMessage":
 		return s.receive(queue, call), ""
 	case "SendMessage":
