@@ -16,8 +16,8 @@ import (
 	"nervix/runtime/store/content"
 )
 
-const aboutCheck = `Check verifies the syntax, names and types of scripts, without a server. A server can still
-refuse a script that passes: for example, WIDTH ALL works only on files.
+const aboutCheck = `Check verifies the syntax, names and types of scripts, without a server. It warns about a window
+that only run and test can execute, such as one with WIDTH ALL, because a server refuses it.
 
 Each file is a script of its own, unless --together joins the files; the file - is standard
 input. Mistakes go to standard output: with an excerpt of the script, as lines of
@@ -165,6 +165,11 @@ func (c *checking) refusals(ctx context.Context, r *check.Checker, files script.
 	refusals, warnings := graph.Refusals(ctx, c.runs)
 	for _, warning := range warnings {
 		c.warning(files, warning)
+	}
+	for _, window := range graph.Endless() {
+		if graph.Starts || !c.runs {
+			c.warning(files, window.Failure)
+		}
 	}
 	for _, refusal := range refusals {
 		// The resources of a catalogue lie on its server.

@@ -94,6 +94,14 @@ func (u uploads) Directory(_ string, version revision.ResourceVersion) (string, 
 // Unless whole is set, it builds only the models of which the checker cannot tell that. The warnings are about content that loads.
 func (g *Graph) Refusals(ctx context.Context, whole bool) (found []check.Finding, warnings []failure.Projection) {
 	warnings, err := g.build(ctx, whole)
+	return g.place(err), warnings
+}
+
+// Endless returns the windows that only run and test can execute, each at its statement.
+func (g *Graph) Endless() []check.Finding { return g.place(errors.Join(planner.Endless(g.models)...)) }
+
+// place finds the statement of the model that each failure names.
+func (g *Graph) place(err error) (found []check.Finding) {
 	for _, refusal := range failure.Project(err) {
 		finding := check.Finding{Failure: refusal}
 		for _, field := range refusal.Fields {
@@ -103,7 +111,7 @@ func (g *Graph) Refusals(ctx context.Context, whole bool) (found []check.Finding
 		}
 		found = append(found, finding)
 	}
-	return found, warnings
+	return found
 }
 
 func (g *Graph) build(ctx context.Context, whole bool) (warnings []failure.Projection, _ error) {
