@@ -75,6 +75,11 @@ func (m *member) countWork(labels metric.QuotaLabels, is, was interconnect.Work)
 }
 
 // timeRequest is interconnect.Config.Ended.
-func (s *Server) timeRequest(quota operation.Quota, took time.Duration) {
+func (s *Server) timeRequest(quota operation.Quota, took time.Duration, err error) {
+	outcome := metric.OutcomeSuccess
+	if err != nil {
+		outcome = metric.OutcomeFailure
+	}
+	s.metrics.InterconnectRequestsTotal.With(metric.QuotaOutcomeLabels{Quota: operation.Quotas[quota].Name, Outcome: outcome}).Inc()
 	s.metrics.InterconnectRequestSeconds.With(metric.QuotaLabels{Quota: operation.Quotas[quota].Name, Way: metric.WayOutbound}).Observe(took.Seconds())
 }

@@ -28,6 +28,8 @@ type Families struct {
 	// InterconnectBytesTotal: bytes of records and bodies that exchanges have sent and received;
 	// bulk, resource and snapshot are the bulk transfers.
 	InterconnectBytesTotal QuotaCounter
+	// InterconnectRequestsTotal: outbound requests and events that have ended in success or failure.
+	InterconnectRequestsTotal QuotaOutcomeCounter
 	// InterconnectRequestSeconds: time from the beginning of an outbound request or event to its
 	// answer or failure.
 	InterconnectRequestSeconds QuotaHistogram
@@ -259,6 +261,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		InterconnectRefusedTotal:             QuotaCounter{r.counters("nervix_interconnect_refused_total", "Exchanges that their quota did not admit.", "quota", "way")},
 		InterconnectResetsTotal:              QuotaCounter{r.counters("nervix_interconnect_resets_total", "Exchanges that this node ended because their deadline had passed or their bytes stood still.", "quota", "way")},
 		InterconnectBytesTotal:               QuotaCounter{r.counters("nervix_interconnect_bytes_total", "Bytes of records and bodies that exchanges have sent and received; bulk, resource and snapshot are the bulk transfers.", "quota", "way")},
+		InterconnectRequestsTotal:            QuotaOutcomeCounter{r.counters("nervix_interconnect_requests_total", "Outbound requests and events that have ended in success or failure.", "quota", "outcome")},
 		InterconnectRequestSeconds:           QuotaHistogram{r.histograms("nervix_interconnect_request_seconds", "Time from the beginning of an outbound request or event to its answer or failure.", []float64{0.001, 0.005, 0.025, 0.1, 0.5, 2.0, 10.0}, "quota", "way")},
 		InterconnectGrantsTotal:              r.counter("nervix_interconnect_grants_total", "Batches of other nodes for which this node has reserved room."),
 		InterconnectConnectionFailuresTotal:  ReasonCounter{r.counters("nervix_interconnect_connection_failures_total", "Outbound connections that failed or were lost.", "reason")},

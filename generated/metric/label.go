@@ -329,6 +329,30 @@ func (f QuotaWatched) Watch(labels QuotaLabels, read func() float64) (stop func(
 	return f.collector.watch(labels.values(), read)
 }
 
+// QuotaOutcomeLabels: how the requests of one quota ended.
+type QuotaOutcomeLabels struct {
+	// Quota: quota of the interconnect.
+	Quota string
+	// Outcome: how a piece of work ended; a refused one had no effect, the fate of an unknown one is
+	// open.
+	Outcome string
+}
+
+// values gives the label values in the order of the family.
+func (l QuotaOutcomeLabels) values() []string {
+	return []string{l.Quota, l.Outcome}
+}
+
+// QuotaOutcomeCounter is a counter family over QuotaOutcomeLabels.
+type QuotaOutcomeCounter struct {
+	vector *prometheus.CounterVec
+}
+
+// With gives the handle of one series. Keep the handle; the lookup is not for hot paths.
+func (f QuotaOutcomeCounter) With(labels QuotaOutcomeLabels) prometheus.Counter {
+	return f.vector.WithLabelValues(labels.values()...)
+}
+
 // NodeLabels: one edge of one node.
 type NodeLabels struct {
 	// Domain: name of the domain.

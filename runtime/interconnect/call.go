@@ -3,12 +3,14 @@ package interconnect
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"nervix/generated/operation"
 )
 
 // Notify sends an event, and returns nil once the handler on the node has accepted it.
-func Notify[Q operation.Record](ctx context.Context, h *Hub, node string, op *operation.Event[Q], event Q) error {
+func Notify[Q operation.Record](ctx context.Context, h *Hub, node string, op *operation.Event[Q], event Q) (err error) {
+	defer h.ended(op.Quota, time.Now(), &err)
 	x, err := h.begin(ctx, node, &op.Operation, opening{record: event})
 	if err != nil {
 		return err
@@ -31,13 +33,18 @@ func HandleEvent[Q operation.Record](h *Hub, op *operation.Event[Q], accept func
 }
 
 // Call sends a request and returns its answer.
-func Call[Q, A operation.Record](ctx context.Context, h *Hub, node string, op *operation.Request[Q, A], request Q) (none A, _ error) {
+func Call[Q, A operation.Record](ctx context.Context, h *Hub, node string, op *operation.Request[Q, A], request Q) (none A, err error) {
+	defer h.ended(op.Quota, time.Now(), &err)
 	x, err := h.begin(ctx, node, &op.Operation, opening{record: request})
 	if err != nil {
 		return none, err
 	}
 	defer x.close()
 	return receiveLast(x, op.Answer)
+}
+
+func (h *Hub) ended(quota operation.Quota, began time.Time, err *error) {
+	h.config.Ended(quota, time.Since(began), *err)
 }
 
 // HandleCall registers who answers a request. Its context ends with the deadline, or when the caller gives up.

@@ -153,10 +153,11 @@ func TestABodyThatStandsStillFailsAfterTheTimeOfItsOperation(t *testing.T) {
 
 func TestBytesResetsAndTimesAreCounted(t *testing.T) {
 	simulate(t, func(w *world) {
-		times := make(chan time.Duration, 3)
+		times, failures := make(chan time.Duration, 3), make(chan error, 3)
 		a, b := w.start("a", func(c *interconnect.Config) {
-			c.Ended = func(q operation.Quota, took time.Duration) {
+			c.Ended = func(q operation.Quota, took time.Duration, err error) {
 				assert.Equal(w, shared, q)
+				failures <- err
 				times <- took
 			}
 		}), w.start("b")
@@ -177,6 +178,8 @@ func TestBytesResetsAndTimesAreCounted(t *testing.T) {
 		settle()
 
 		require.Equal(w, []time.Duration{2*time.Second + 2*latency, time.Second}, []time.Duration{<-times, <-times})
+		require.NoError(w, <-failures)
+		require.ErrorIs(w, <-failures, failure.CodeExchangeTimeout)
 		require.Empty(w, times, "a download is no request")
 		require.EqualValues(w, 1, a.Totals().Outgoing[shared].Resets)
 		for _, work := range []interconnect.Work{a.Totals().Outgoing[file.Quota], b.Totals().Incoming[file.Quota]} {

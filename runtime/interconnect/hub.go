@@ -28,8 +28,8 @@ type Config struct {
 	Entropy io.Reader
 	// Raised tells that every member has this build, so that a peer of the last release is refused. Default: never.
 	Raised func() bool
-	// Ended is told how long each outgoing request and event took, however it ended. It must not block.
-	Ended  func(operation.Quota, time.Duration)
+	// Ended is told how long each outgoing request and event took, and its failure. It must not block.
+	Ended  func(operation.Quota, time.Duration, error)
 	Logger *slog.Logger
 }
 
@@ -83,7 +83,7 @@ func New(config Config) (*Hub, error) {
 		config.Raised = func() bool { return false }
 	}
 	if config.Ended == nil {
-		config.Ended = func(operation.Quota, time.Duration) {}
+		config.Ended = func(operation.Quota, time.Duration, error) {}
 	}
 	config.Logger = cmp.Or(config.Logger, slog.New(slog.DiscardHandler))
 	h := &Hub{config: config, self: config.Credentials.identity, bound: map[binding]int{}}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"io"
 	"sync"
-	"time"
 
 	"nervix/generated/failure"
 	"nervix/generated/operation"
@@ -37,9 +36,6 @@ func (h *Hub) begin(ctx context.Context, node string, op *operation.Operation, f
 	}
 	x := h.newExchange(ctx, &h.out, op, Peer{Node: node})
 	x.pool, x.presence = &t.pools[op.Quota.Class()], presence
-	if began := time.Now(); op.Progress == 0 {
-		x.onClose(func() { h.config.Ended(op.Quota, time.Since(began)) })
-	}
 	stop := x.follow(presence)
 	x.onClose(func() { stop() })
 	if err := x.start(first); err != nil {

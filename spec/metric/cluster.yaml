@@ -11,6 +11,7 @@ families:
   - {name: interconnect_refused_total, type: counter, label_set: Quota, doc: "Exchanges that their quota did not admit"}
   - {name: interconnect_resets_total, type: counter, label_set: Quota, doc: "Exchanges that this node ended because their deadline had passed or their bytes stood still"}
   - {name: interconnect_bytes_total, type: counter, label_set: Quota, doc: "Bytes of records and bodies that exchanges have sent and received; bulk, resource and snapshot are the bulk transfers"}
+  - {name: interconnect_requests_total, type: counter, label_set: QuotaOutcome, doc: "Outbound requests and events that have ended in success or failure", basis: [IC-585]}
   - {name: interconnect_request_seconds, type: histogram, label_set: Quota, buckets: [0.001, 0.005, 0.025, 0.1, 0.5, 2, 10], doc: "Time from the beginning of an outbound request or event to its answer or failure"}
   - {name: interconnect_grants_total, type: counter, doc: "Batches of other nodes for which this node has reserved room"}
   - {name: interconnect_connection_failures_total, type: counter, label_set: Reason, doc: "Outbound connections that failed or were lost", basis: [IC-072]}

@@ -39,6 +39,7 @@ label_sets:
   - {name: Budget, labels: [budget], doc: "One budget."}
   - {name: Crew, labels: [crew], doc: "One crew."}
   - {name: Quota, labels: [quota, way], doc: "Exchanges of one quota."}
+  - {name: QuotaOutcome, labels: [quota, outcome], doc: "How the requests of one quota ended."}
   - {name: Node, labels: [domain, target_kind, target, physical_node_id, direction, relay, peer_kind, peer], doc: "One edge of one node."}
   - {name: Relay, labels: [domain, relay, physical_node_id], doc: "One relay on one cluster node."}
   - {name: Branch, labels: [domain, branch, physical_node_id], doc: "One branch declaration on one cluster node."}

@@ -68,6 +68,7 @@ func metricsTellWherePressureBegins(c *running) {
 		for _, reason := range []string{"resolution", "setup", "handshake", "capacity", "closed"} {
 			require.Contains(c.t, page, "\nnervix_interconnect_connection_failures_total{reason=\""+reason+"\"} ")
 		}
+		require.Regexp(c.t, `\nnervix_interconnect_requests_total\{outcome="success",quota="liveness"\} [1-9]`, page)
 		for _, family := range []string{
 			"nervix_interconnect_connections", "nervix_interconnect_bytes_total", "nervix_interconnect_request_seconds_count",
 			"go_sched_latencies_seconds_count", "nervix_raft_log_entries", "nervix_raft_log_bytes",
