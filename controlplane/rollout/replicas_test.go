@@ -222,6 +222,26 @@ func TestAwaitedRowsAreNotShownAsNone(t *testing.T) {
 	})
 }
 
+func TestTheReplicaOfAMaterializedRelayGetsNothingButItsState(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.on("b", declarations+latest+ingestor("config", acknowledged, "json", "latest", immediate))
+		w.must("START;")
+		require.True(w, w.confirmed("b", "config", row("x", 100)))
+		elapse(time.Minute)
+		w.requireCopies("latest")
+		kinds := func(node string) (kinds []string) {
+			places, err := w.nodes[node].store.Places("d")
+			require.NoError(w, err)
+			for _, place := range places {
+				kinds = append(kinds, place.Kind)
+			}
+			return kinds
+		}
+		require.Subset(w, kinds("b"), []string{"relay", nodestate.KindBranch, "summaries"})
+		require.Equal(w, []string{"relay"}, kinds(w.scheduled("latest").Replicas[0]))
+	})
+}
+
 func TestMaterializedRowsGoOnWithoutTheirOwner(t *testing.T) {
 	for _, readerOn := range sweep(names) {
 		simulate(t, 1, func(w *world) {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"os"
+	"regexp"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -233,4 +235,12 @@ func TestCloseCountsAlthoughItsClientHasGone(t *testing.T) {
 		require.NoError(t, socket.CloseNow())
 		require.True(t, receive(t, handler.Closed()), query)
 	}
+}
+
+func TestTheProtocolHasNoRequestForAResetOrForJSON(t *testing.T) {
+	schema, err := os.ReadFile("../../generated/session/session.fbs")
+	require.NoError(t, err)
+	actions := regexp.MustCompile(`(?s)\nunion Action \{.*?\}`).FindString(string(schema))
+	require.Contains(t, actions, "Execute")
+	require.NotRegexp(t, `(?i)reset|json`, actions)
 }

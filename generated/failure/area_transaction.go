@@ -469,7 +469,7 @@ func (f *NotQueueable) Locate(place Place) {
 	f.Place = place
 }
 
-// TransactionStatementLimit reports: T1 limit on statements.
+// TransactionStatementLimit reports: a transaction has too many statements.
 //
 // Code transaction_statement_limit, class Limit. Basis: CP-083, CP-184.
 type TransactionStatementLimit struct {
@@ -525,7 +525,7 @@ func (f *TransactionStatementLimit) WithCause(cause error) *TransactionStatement
 	return f
 }
 
-// TransactionSourceLimit reports: T1 limit on source bytes.
+// TransactionSourceLimit reports: the statements of a transaction are too long.
 //
 // Code transaction_source_limit, class Limit. Basis: CP-083, CP-185.
 type TransactionSourceLimit struct {
@@ -581,7 +581,7 @@ func (f *TransactionSourceLimit) WithCause(cause error) *TransactionSourceLimit 
 	return f
 }
 
-// TransactionOpenLimit reports: T1 limit on live transactions.
+// TransactionOpenLimit reports: the cluster has too many live transactions.
 //
 // Code transaction_open_limit, class Limit. Basis: CP-083, CP-186.
 type TransactionOpenLimit struct {
@@ -637,7 +637,7 @@ func (f *TransactionOpenLimit) WithCause(cause error) *TransactionOpenLimit {
 	return f
 }
 
-// TransactionOwnerLimit reports: T1 limit on live transactions of one owner.
+// TransactionOwnerLimit reports: one user has too many live transactions.
 //
 // Code transaction_owner_limit, class Limit. Basis: CP-083, CP-186.
 type TransactionOwnerLimit struct {

@@ -5165,7 +5165,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassLimit,
 			Code:    CodeTransactionStatementLimit,
-			Meaning: "T1 limit on statements.",
+			Meaning: "A transaction has too many statements.",
 			Message: "a transaction holds at most {Limit} statements",
 			Name:    "TransactionStatementLimit",
 			New: func() Failure {
@@ -5176,7 +5176,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassLimit,
 			Code:    CodeTransactionSourceLimit,
-			Meaning: "T1 limit on source bytes.",
+			Meaning: "The statements of a transaction are too long.",
 			Message: "a transaction holds at most {Limit} bytes of statements",
 			Name:    "TransactionSourceLimit",
 			New: func() Failure {
@@ -5187,7 +5187,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassLimit,
 			Code:    CodeTransactionOpenLimit,
-			Meaning: "T1 limit on live transactions.",
+			Meaning: "The cluster has too many live transactions.",
 			Message: "the cluster holds at most {Limit} live transactions",
 			Name:    "TransactionOpenLimit",
 			New: func() Failure {
@@ -5198,7 +5198,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassLimit,
 			Code:    CodeTransactionOwnerLimit,
-			Meaning: "T1 limit on live transactions of one owner.",
+			Meaning: "One user has too many live transactions.",
 			Message: "a user holds at most {Limit} live transactions",
 			Name:    "TransactionOwnerLimit",
 			New: func() Failure {

@@ -232,6 +232,15 @@ func TestLiveBackupLacksNoAcknowledgedRow(t *testing.T) {
 	c.retains(120)
 }
 
+func TestTheTimeoutOfABackupBoundsItsPins(t *testing.T) {
+	c := startPointed(t, alone)
+	c.run(keptGraph)
+	c.trap.Store(&trap{backup.Pinned, make(chan string, 1), make(chan struct{})}) // the first pin never ends by itself
+	result, err := c.session(client.Config{}).Backup(c.ctx, "BACKUP DOMAIN TO 'x' WITHOUT PAUSE TIMEOUT 500ms;", io.Discard)
+	c.must(err)
+	require.ErrorContains(t, result.Err(), "it was not ready within 500ms")
+}
+
 func TestBackupOfADomainThatDoesNotDrainFailsAndResumesIt(t *testing.T) {
 	c := startCluster(t, alone)
 	n := c.Nodes[0]

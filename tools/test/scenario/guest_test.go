@@ -307,6 +307,13 @@ func TestStateOfAGuestMovesWithItsStep(t *testing.T) {
 	owner := c.owner()
 	described := c.run("DESCRIBE WASM PROCESSOR total;")
 	replica := c.Node(strings.TrimPrefix(described[slices.Index(described, "owner: "+owner.Name)+1], "replicas: "))
+	holders := "holders: " + strings.Join(slices.Sorted(slices.Values([]string{owner.Name, replica.Name})), ",")
+	for _, n := range c.Nodes {
+		c.until("node "+n.Name+" shows "+holders, func() bool {
+			result, err := c.session(client.Config{Address: n.Session}).Execute(c.ctx, "DESCRIBE WASM PROCESSOR total;")
+			return err == nil && slices.Contains(result.Lines, holders)
+		})
+	}
 	c.run("RELOCATE INGESTOR orders ONTO NODE "+owner.Name+" IGNORE PREFERENCES;", "RELOCATE EMITTER out ONTO NODE "+owner.Name+" IGNORE PREFERENCES;")
 	c.must(replica.Freeze())
 	c.send(1, 1)
