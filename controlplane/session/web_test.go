@@ -90,6 +90,17 @@ func TestOtherRequestsAreNoSessions(t *testing.T) {
 	require.Equal(t, http.StatusBadRequest, answer.StatusCode)
 }
 
+func TestAStopClosesTheListenerOfTheConsole(t *testing.T) {
+	inFakeTime(t, func(t *testing.T) {
+		server := sessiontest.StartInMemory(t, session.DefaultConfig(), &sessiontest.Handler{})
+		web := server.ListenWeb(t, session.Web{})
+		welcomed(t, web, "")
+		server.Stop()
+		_, err := web.Connect(t.Context(), "tcp", web.Address)
+		require.Error(t, err)
+	})
+}
+
 func TestTextEndsASession(t *testing.T) {
 	server := sessiontest.StartInMemory(t, session.DefaultConfig(), &sessiontest.Handler{})
 	web := server.ListenWeb(t, session.Web{})

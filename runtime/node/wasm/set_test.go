@@ -38,6 +38,10 @@ func (p part) Capture(_ context.Context, whole bool) (nodestate.Changes, error) 
 	return p.Set.Capture(whole), nil
 }
 
+func (part) Urgent() <-chan struct{} { return nil }
+func (part) Kept()                   {}
+func (part) Released(error)          {}
+
 func TestASaveThatExceedsARequestIsCopiedInPieces(t *testing.T) {
 	var stores [2]*nodestate.Store
 	for i := range stores {

@@ -10,8 +10,8 @@ import (
 
 // The values of the columns nodes and status.
 const (
-	One, Several = "one", "several"
-	Shown, Open  = "shown", "open"
+	One, Several          = "one", "several"
+	Shown, Open, Replaced = "shown", "open", "replaced"
 )
 
 // Row is one requirement.

@@ -31,19 +31,24 @@ func eachLedger(t *testing.T, visit func(path string, rows []Row)) {
 func TestLedgersAreTrue(t *testing.T) {
 	repository, err := scanned()
 	require.NoError(t, err)
+	var all []Row
 	eachLedger(t, func(path string, rows []Row) {
-		open := map[string]int{}
+		all = append(all, rows...)
+		count, open := map[string]int{}, map[string]int{}
 		for _, row := range rows {
 			for _, fault := range row.Faults(repository.Tests) {
 				t.Errorf("%s:%d: %s %s", path, row.Line, row.ID, fault)
 			}
-			if row.Status == Open {
+			if count[row.Status]++; row.Status == Open {
 				open[row.Nodes]++
 			}
 		}
-		t.Logf("%s: %d rows, %d shown, %d open for one node, %d open for several",
-			path, len(rows), len(rows)-open[One]-open[Several], open[One], open[Several])
+		t.Logf("%s: %d rows, %d shown, %d replaced, %d open for one node, %d open for several",
+			path, len(rows), count[Shown], count[Replaced], open[One], open[Several])
 	})
+	architecture, err := fs.ReadFile(root, "spec/manual/architecture.md")
+	require.NoError(t, err)
+	require.Empty(t, Mismatches(all, string(architecture)))
 }
 
 func TestCitedRequirementsExist(t *testing.T) {
@@ -66,19 +71,37 @@ func TestRules(t *testing.T) {
 	tests := map[string]Test{"alone": {}, "three": {StartsCluster: true}}
 	require.Empty(t, Row{Nodes: Several, Status: Shown, Tests: []string{"alone", "three"}}.Faults(tests))
 	for want, row := range map[string]Row{
-		"does not exist":          {Nodes: One, Status: Shown, Tests: []string{"gone"}},
-		"shown by no test":        {Nodes: One, Status: Shown},
-		"starts a cluster":        {Nodes: Several, Status: Shown, Tests: []string{"alone"}},
-		"speaks of 'follower'":    {Nodes: One, Status: Shown, Tests: []string{"alone"}, Requirement: "A follower redirects."},
-		"must say 'Waits for":     {Nodes: One, Status: Open},
-		"names an issue":          {Nodes: One, Status: Open, Note: "Waits for #1."},
-		"neither shown nor open":  {Nodes: One, Status: "done"},
-		"neither one nor several": {Nodes: "3", Status: Open, Note: "Waits for failover."},
+		"does not exist":           {Nodes: One, Status: Shown, Tests: []string{"gone"}},
+		"shown by no test":         {Nodes: One, Status: Shown},
+		"starts a cluster":         {Nodes: Several, Status: Shown, Tests: []string{"alone"}},
+		"speaks of 'follower'":     {Nodes: One, Status: Shown, Tests: []string{"alone"}, Requirement: "A follower redirects."},
+		"must say 'Waits for":      {Nodes: One, Status: Open},
+		"names an issue":           {Nodes: One, Status: Open, Note: "Waits for #1."},
+		"must say 'Replaced by":    {Nodes: One, Status: Replaced},
+		"replaced and names tests": {Nodes: One, Status: Replaced, Tests: []string{"alone"}, Note: "Replaced by A-1."},
+		"neither shown, open nor":  {Nodes: One, Status: "done"},
+		"neither one nor several":  {Nodes: "3", Status: Open, Note: "Waits for failover."},
 	} {
 		faults := row.Faults(tests)
 		require.Len(t, faults, 1, want)
 		require.Contains(t, faults[0], want)
 	}
+}
+
+func TestRowsMustFitEachOtherAndTheDepartures(t *testing.T) {
+	const page = "CC-002\n## Departures from the specification\n| CC-001 CC-003 |\n## Glossary\nCC-002"
+	require.Equal(t, []string{
+		"CC-002 must say 'Departs.' exactly if the table of departures names it",
+		"CC-003 must say 'Departs.' exactly if the table of departures names it",
+		"CC-003 has the words of CC-001; let one replace the other",
+		"CC-005 is replaced by CC-004, which is no shown row",
+	}, Mismatches([]Row{
+		{ID: "CC-001", Requirement: "A.", Status: Shown, Note: "Departs. Why."},
+		{ID: "CC-002", Requirement: "B.", Status: Shown, Note: "Departs. Why."},
+		{ID: "CC-003", Requirement: "A", Status: Shown, Note: "Reworded. Why."},
+		{ID: "CC-004", Requirement: "A.", Status: Replaced, Note: "Replaced by CC-001."},
+		{ID: "CC-005", Requirement: "C.", Status: Replaced, Note: "Replaced by CC-004."},
+	}, page))
 }
 
 func TestScan(t *testing.T) {
