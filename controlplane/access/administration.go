@@ -92,12 +92,7 @@ func (a *Administration) DropUser(s *statement.DropUser) (Decision, error) {
 // Grant decides GRANT.
 func (a *Administration) Grant(s *statement.GrantRight) (Decision, error) {
 	return a.edit(s.User, func(u *record.User) (string, error) {
-		at, granted := slices.BinarySearchFunc(u.Grants, s.Grant, func(a, b statement.Grant) int {
-			return cmp.Or(cmp.Compare(a.Domain, b.Domain), cmp.Compare(a.Right, b.Right))
-		})
-		if !granted {
-			u.Grants = slices.Insert(u.Grants, at, s.Grant)
-		}
+		u.Grants = state.Granted(u.Grants, s.Grant)
 		return fmt.Sprintf("granted %s to user '%s'", grammar.RenderGrant(s.Grant), u.Name), a.known(s.Grant.Domain)
 	})
 }

@@ -28,7 +28,7 @@ type Consensus interface {
 }
 
 // Copies is the committed state as the owners and holders of saved state need it. It implements replica.Log. A node that
-// runs alone needs only State.
+// runs alone needs no Hub.
 type Copies struct {
 	Self      string
 	State     *state.Machine
@@ -88,17 +88,17 @@ func (l *Copies) Admit(ctx context.Context) error { return l.Consensus.Admit(ctx
 // BeginReign implements replica.Log.
 func (l *Copies) BeginReign(ctx context.Context, place nodestate.Place, owned uint64) error {
 	key, _ := keyOf(place)
-	return l.submit(ctx, &record.BeginReign{Domain: place.Domain, Key: key, Node: l.Self, Owned: owned})
+	return l.Submit(ctx, &record.BeginReign{Domain: place.Domain, Key: key, Node: l.Self, Owned: owned})
 }
 
 // SetHolders implements replica.Log.
 func (l *Copies) SetHolders(ctx context.Context, place nodestate.Place, reign, base uint64, holders []string) error {
 	key, _ := keyOf(place)
-	return l.submit(ctx, &record.SetHolders{Domain: place.Domain, Key: key, Node: l.Self, Reign: reign, Base: base, Holders: holders})
+	return l.Submit(ctx, &record.SetHolders{Domain: place.Domain, Key: key, Node: l.Self, Reign: reign, Base: base, Holders: holders})
 }
 
-// submit has the leader propose a command, and waits until it is applied here.
-func (l *Copies) submit(ctx context.Context, command record.Command) error {
+// Submit has the leader propose a command, and waits until it is applied here.
+func (l *Copies) Submit(ctx context.Context, command record.Command) error {
 	ctx, cancel := context.WithTimeout(ctx, contract.StateReign.Deadline)
 	defer cancel()
 	leader := l.Leader()
@@ -137,6 +137,8 @@ func (l *Copies) Serve() error {
 		case *record.BeginReign:
 			node = c.Node
 		case *record.SetHolders:
+			node = c.Node
+		case *record.FinishRewind:
 			node = c.Node
 		}
 		if node != from.Node {

@@ -96,6 +96,8 @@ func (a *Agent) perform(ctx context.Context, o *operation) (widened bool, err er
 		scope.Reset, scope.Branch = p.Reset, p.Branch
 		if p.Handoff {
 			scope.Purpose = pause.Handoff
+		} else if p.Cut {
+			scope.Purpose = pause.Cut
 		}
 		return false, runtime.Engage(ctx, o, o.pause, scope)
 	}

@@ -163,8 +163,12 @@ type Group struct {
 	Group    string `json:"group"`
 	Ingestor string `json:"ingestor"`
 	Topic    string `json:"topic"`
+	// TopicID tells the topic from another one of the same name. Release 3 wrote none.
+	TopicID Hex `json:"topic_id,omitempty"`
 	// Offsets has the first offset that was not done, by partition.
 	Offsets map[int32]int64 `json:"offsets"`
+	// Unknown are the partitions in which the ingestor could not tell it, ascending.
+	Unknown []int32 `json:"unknown_partitions,omitempty"`
 }
 
 // The paths of entries.

@@ -26,6 +26,8 @@ type Report struct {
 	Mode     string   `json:"mode,omitempty"`
 	Steps    []Step   `json:"steps,omitempty"`
 	Warnings []string `json:"warnings,omitempty"`
+	// Gaps tell what a restored state lacks for good.
+	Gaps []string `json:"gaps,omitempty"`
 }
 
 // DomainReport is one domain of a Report.
@@ -49,6 +51,8 @@ type Pause struct {
 	Rejected uint64 `json:"rejected"`
 	// Waiting counts the rows in REQUIRED WAIT, which are in no state.
 	Waiting uint64 `json:"waiting"`
+	// Unsent counts the rows that waited for a sink or a consumer, and are neither in a state nor with their source.
+	Unsent uint64 `json:"unsent,omitempty"`
 }
 
 // VersionReport is one version of a resource.

@@ -162,7 +162,7 @@ func (c *cut) describe(places []archive.Place) error {
 		}
 	}
 	if c.kind != archive.Configuration && r.StartVersion > 0 {
-		taken.Groups = c.consumerGroups(d.Schedule.Models)
+		taken.Groups = c.consumerGroups(d)
 	}
 	if err := c.writer.Domain(taken); err != nil {
 		return err
@@ -183,33 +183,6 @@ func (b *backup) resource(declared *record.Resource) archive.Resource {
 	return taken
 }
 
-func (c *cut) consumerGroups(models []model.Model) (groups []archive.Group) {
-	for _, m := range models {
-		source := groupOf(m)
-		if source == nil {
-			continue
-		}
-		g := archive.Group{Group: *source.ConsumerGroup, Ingestor: m.ModelKey().Name, Topic: source.Topic, Offsets: map[int32]int64{}}
-		for _, offset := range c.groups {
-			if offset.Ingestor == g.Ingestor {
-				g.Offsets[offset.Partition] = offset.Next
-			}
-		}
-		groups = append(groups, g)
-	}
-	return groups
-}
-
-// groupOf returns the source of an ingestor that is a consumer group; nil for any other model.
-func groupOf(m model.Model) *model.KafkaSource {
-	if ingestor, is := m.(*model.Ingestor); is {
-		if source, is := ingestor.Source.(*model.KafkaSource); is && source.ConsumerGroup != nil {
-			return source
-		}
-	}
-	return nil
-}
-
 func backupOutcome(reference string, written *archive.Archive, pauses map[string]*archive.Pause, warnings []string) record.Outcome {
 	report := written.Report(written.Domains)
 	report.Reference, report.Warnings = reference, warnings
@@ -228,15 +201,22 @@ func backupOutcome(reference string, written *archive.Archive, pauses map[string
 		if told.Pause != nil && told.Pause.Waiting > 0 {
 			report.Warnings = append(report.Warnings, fmt.Sprintf("%d rows of domain '%s' were in REQUIRED WAIT, and are not in the archive", told.Pause.Waiting, d.Cut.Domain))
 		}
+		if told.Pause != nil && told.Pause.Unsent > 0 {
+			report.Warnings = append(report.Warnings, fmt.Sprintf("%d rows of domain '%s' waited for a sink or a consumer, and are not in the archive; "+
+				"no source delivers them again", told.Pause.Unsent, d.Cut.Domain))
+		}
 		lines = append(lines, line+sizes)
 	}
 	return outcomeOf(report, lines)
 }
 
-// outcomeOf adds the warnings of a report to its lines.
+// outcomeOf adds the warnings and gaps of a report to its lines.
 func outcomeOf(report *archive.Report, lines []string) record.Outcome {
 	for _, warning := range report.Warnings {
 		lines = append(lines, "warning: "+warning)
+	}
+	for _, gap := range report.Gaps {
+		lines = append(lines, "gap: "+gap)
 	}
 	return record.Outcome{Lines: lines, Document: report.JSON()}
 }

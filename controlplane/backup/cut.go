@@ -73,7 +73,7 @@ func (b *backup) take(ctx context.Context, domain string) (cost *archive.Pause, 
 	}
 }
 
-// added takes the waiting rows from the later pause only: they are no cost, but what its cut lacks.
+// added takes the waiting and unsent rows from the later pause only: they are no cost, but what its cut lacks.
 func added(earlier, later *archive.Pause) *archive.Pause {
 	if earlier == nil {
 		return later
@@ -364,6 +364,7 @@ func (c *cut) orderOne(ctx context.Context, node string, places []place, pin boo
 	if c.pause != nil {
 		c.pause.Dropped, c.pause.Rejected = c.pause.Dropped+report.Dropped, c.pause.Rejected+report.Rejected
 		c.pause.Waiting += report.Waiting
+		c.pause.Unsent += report.Unsent
 	}
 	return nil
 }

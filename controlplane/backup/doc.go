@@ -16,7 +16,8 @@
 // Nothing changes until the whole archive is verified and planned (plan.go). Each step is then one entry of the log with
 // its record in the execution (restore.go). A domain is created with Restoring set, and loads nothing while that stands. The
 // leader begins a reign over its states, and writes each to the owner and the replicas (install.go). One entry names the
-// holders and clears Restoring. The owners then begin by ordinary succession.
+// holders and clears Restoring. The owners then begin by ordinary succession. With RESUME that entry also leaves the offsets
+// of consumer groups in the domain (groups.go), and their ingestors go back there before they read.
 //
 // # Invariants
 //

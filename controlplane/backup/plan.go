@@ -9,12 +9,14 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
 
 	"nervix/controlplane/archive"
 	"nervix/controlplane/fileset"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/resource"
 	"nervix/controlplane/scheduler"
+	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/record"
@@ -31,6 +33,7 @@ type Plan struct {
 	statement *statement.Restore
 	domains   []*domainPlan
 	warnings  []string
+	gaps      []string
 	// holds keep the contents of resources until the log names them.
 	holds   []func()
 	offered bool
@@ -45,6 +48,7 @@ type domainPlan struct {
 	// states has the number in the archive of each state that is restored.
 	states  map[model.Key]int
 	resumes bool
+	rewinds []record.Rewind
 }
 
 func (p *Plan) close() {
@@ -55,13 +59,30 @@ func (p *Plan) close() {
 }
 
 func (p *Plan) warn(format string, arguments ...any) {
-	// The result must fit into one entry of the log.
-	const most = 100
-	if len(p.warnings) < most {
-		p.warnings = append(p.warnings, fmt.Sprintf(format, arguments...))
-	} else if len(p.warnings) == most {
-		p.warnings = append(p.warnings, "further warnings are left out")
+	p.warnings = bounded(p.warnings, "warnings", fmt.Sprintf(format, arguments...))
+}
+
+// The result of a restore must fit into one entry of the log.
+const (
+	mostLines = 100
+	mostNames = 20
+)
+
+func bounded(lines []string, kind, line string) []string {
+	switch {
+	case len(lines) < mostLines:
+		return append(lines, line)
+	case len(lines) == mostLines:
+		return append(lines, "further "+kind+" are left out")
 	}
+	return lines
+}
+
+func listed(names []string) string {
+	if len(names) > mostNames {
+		names = append(names[:mostNames], "…")
+	}
+	return strings.Join(names, ", ")
 }
 
 // Plan verifies the archive, and all that a statement takes of it. It asks nothing of the cluster but the contents that the
@@ -153,6 +174,7 @@ func (p *Plan) add(ctx context.Context, from *archive.Domain, name string) error
 		}
 	}
 	p.advise(d)
+	p.rewindSources(d)
 	return nil
 }
 
@@ -235,8 +257,8 @@ func (p *Plan) advise(d *domainPlan) {
 	for _, m := range models {
 		switch m := m.(type) {
 		case *model.Ingestor:
-			if source := groupOf(m); source != nil {
-				p.warn("ingestor '%s' shares consumer group '%s' with its original", m.Name, *source.ConsumerGroup)
+			if reader, is := state.ReaderOf(m); is {
+				p.warn("ingestor '%s' shares consumer group '%s' with its original", m.Name, reader.Group)
 			}
 		case *model.Client:
 			if slices.ContainsFunc(m.Config, namesClientID) {

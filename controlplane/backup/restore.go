@@ -232,7 +232,7 @@ func (p *Plan) outcome(reference string, progress *record.Restoration, failed bo
 		}
 	}
 	report := p.archive.Report(archived)
-	report.Reference, report.Mode, report.Warnings = reference, "restore", slices.Concat(p.warnings, p.ungranted(p.view()))
+	report.Reference, report.Mode, report.Warnings, report.Gaps = reference, "restore", p.warnings, p.gaps
 	verb, subject, users, status := "restored", "the cluster", "", "restored domains are stopped"
 	if p.statement.Cluster {
 		users = fmt.Sprintf(", users %d created, %d skipped, %d replaced", progress.Created, progress.Skipped, progress.Replaced)
@@ -251,6 +251,7 @@ func (p *Plan) outcome(reference string, progress *record.Restoration, failed bo
 		status = "every step is applied, but a domain has not come up"
 	}
 	if !failed || whole {
+		report.Warnings = slices.Concat(p.warnings, p.ungranted(p.view()))
 		lines = append(lines, fmt.Sprintf("%s %s: %d domains, %d resource versions, %d models%s; %s", verb, subject, len(p.domains), versions, models, users, status))
 	}
 	for i, s := range p.steps() {

@@ -2,7 +2,6 @@ package backup
 
 import (
 	"slices"
-	"strings"
 
 	"nervix/controlplane/access"
 	"nervix/controlplane/archive"
@@ -50,7 +49,7 @@ func restoredUser(a *archive.User, domains []archive.Cut) record.User {
 // users decides what becomes of those of the archive. The session of the sender outlives a change of its own password. It
 // fails with failure.ArchiveUnfit.
 func (p *Plan) users(view *state.View, sender *record.Execution) (*record.UserImport, error) {
-	change := &record.UserImport{Base: view.UserRevision}
+	change := &record.UserImport{Base: view.UserRevision, GrantsWait: view.Raised()}
 	for i := range p.archive.Users {
 		u := restoredUser(&p.archive.Users[i], p.archive.Manifest.Domains)
 		before, exists := view.User(u.Name)
@@ -92,12 +91,8 @@ func (p *Plan) ungranted(view *state.View) []string {
 			names = append(names, u.Name)
 		}
 	}
-	// The result must fit into one entry of the log.
-	const most = 20
 	if names == nil {
 		return nil
-	} else if len(names) > most {
-		names = append(names[:most], "…")
 	}
-	return []string{"skipped users lack their archived grants on the restored domains: " + strings.Join(names, ", ")}
+	return []string{"skipped users lack their archived grants on the restored domains: " + listed(names)}
 }

@@ -112,7 +112,11 @@ func (l Leader) Paused(ctx context.Context, domain string, limit time.Duration, 
 	defer func() { _ = s.rollout().Release(ctx, id) }() // One that cannot be released ends with its lease.
 	draining, cancel := context.WithTimeout(ctx, limit+answerGrace)
 	defer cancel()
-	if err := s.rollout().Pause(draining, id, pause.Scope{Domain: domain, Whole: true, Limit: max(limit, 1)}); err != nil {
+	scope := pause.Scope{Domain: domain, Whole: true, Limit: max(limit, 1)}
+	if s.View().Raised() {
+		scope.Purpose = pause.Cut
+	}
+	if err := s.rollout().Pause(draining, id, scope); err != nil {
 		return false, err
 	}
 	err := run()

@@ -37,7 +37,7 @@ func (r *Rollout) Restore(ctx context.Context, domain string) error {
 func (r *Rollout) Pause(ctx context.Context, id pause.Identity, scope pause.Scope) error {
 	all, err := r.sendInTurn(ctx, agent.Request{Duty: message.DutyEngage, Domain: scope.Domain, Pause: message.Pause{
 		Number: id.Number, Whole: scope.Whole, Relays: scope.Relays, Entities: scope.Entities, Forced: scope.Forced,
-		Handoff: scope.Purpose == pause.Handoff, Limit: int64(scope.Limit), Reset: scope.Reset, Branch: scope.Branch,
+		Handoff: scope.Purpose == pause.Handoff, Limit: int64(scope.Limit), Reset: scope.Reset, Branch: scope.Branch, Cut: scope.Purpose == pause.Cut,
 	}})
 	if fault := undrained(all); fault != nil {
 		_ = r.Release(ctx, id)

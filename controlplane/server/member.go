@@ -152,6 +152,7 @@ func (m *member) replicas() (*replica.Node, error) {
 		leader, _ := m.group.Leader()
 		return leader
 	}}
+	m.submit = log.Submit
 	m.copies = replica.New(replica.Config{
 		Self: m.settings.NodeID, Store: m.nodes, Log: log, Hub: m.hub, Nodes: m.Others, Metrics: m.metrics, Logger: m.log,
 		Patience: m.unavailability,

@@ -30,6 +30,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/model"
+	"nervix/generated/record"
 	"nervix/generated/setting"
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
@@ -88,6 +89,8 @@ type Server struct {
 	nodes       *nodestate.Store
 	consensus   *consensus.Node
 	topology    topology
+	// submit has the leader propose a command of this node, and waits until it is applied here.
+	submit func(context.Context, record.Command) error
 
 	resources *resource.Store
 	intake    *intake.Server
@@ -159,6 +162,7 @@ func Open(ctx context.Context, program Config) (_ *Server, err error) {
 	s.shutdown = cmp.Or(program.Shutdown, NewShutdown(s.config.shutdown, s.log, program.Fatal))
 	s.recovered, s.usable = newMilestone(), newMilestone()
 	s.patient, s.abandon = context.WithCancel(context.Background())
+	s.config.host.Rewind = s.rewindOf
 	s.config.store.fs = cmp.Or(program.FS, vfs.Default)
 	defer func() {
 		if err != nil {

@@ -28,7 +28,10 @@ func (s single) openLog(ctx context.Context, config consensus.Config) (*consensu
 }
 
 func (s single) replicas() (*replica.Node, error) {
-	return replica.New(replica.Config{Self: s.settings.NodeID, Store: s.nodes, Log: &agent.Copies{State: s.state}, Logger: s.log}), nil
+	self := s.settings.NodeID
+	log := &agent.Copies{Self: self, State: s.state, Consensus: s.consensus, Leader: func() string { return self }}
+	s.submit = log.Submit
+	return replica.New(replica.Config{Self: self, Store: s.nodes, Log: log, Logger: s.log}), nil
 }
 
 func (s single) cluster() command.Cluster {

@@ -152,6 +152,11 @@ func (c commands) VisitAdvanceRestore(command *record.AdvanceRestore) result {
 	return of(c.w.advanceRestore(command))
 }
 
+// VisitFinishRewind records that partitions of a consumer group have gone back.
+func (c commands) VisitFinishRewind(command *record.FinishRewind) result {
+	return of(c.w.finishRewind(command))
+}
+
 // VisitSetHolders names the nodes that have a state.
 func (c commands) VisitSetHolders(command *record.SetHolders) result {
 	return of(c.w.setHolders(command))

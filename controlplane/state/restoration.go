@@ -8,6 +8,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/record"
+	"nervix/generated/statement"
 )
 
 // Complete fails with failure.RestoreIncomplete for a domain that its RESTORE has not completed.
@@ -85,9 +86,54 @@ func (r restoration) VisitUserImport(c *record.UserImport) error {
 			progress.Created++
 		}
 		u.Revision = cmp.Or(u.Revision, r.Revision)
+		if c.GrantsWait {
+			r.holdGrants(&u)
+		}
 		err = errors.Join(err, r.putUser(&u))
 	}
 	return err
+}
+
+// holdGrants keeps the grants on domains in the execution. After a failure, a namesake would otherwise inherit them.
+func (r restoration) holdGrants(u *record.User) {
+	all, progress := u.Grants, r.e.Restoration
+	u.Grants = nil
+	for _, g := range all {
+		if g.Domain == "" {
+			u.Grants = append(u.Grants, g)
+		} else {
+			progress.Grants = append(progress.Grants, record.AwaitedGrant{User: u.Name, Revision: u.Revision, Grant: g})
+		}
+	}
+}
+
+// giveGrants hands out those that have waited for a domain.
+func (r restoration) giveGrants(domain string) (err error) {
+	progress := r.e.Restoration
+	waiting := progress.Grants
+	progress.Grants = nil
+	for _, g := range waiting {
+		if g.Grant.Domain != domain {
+			progress.Grants = append(progress.Grants, g)
+		} else if u, exists := r.User(g.User); exists && u.Revision == g.Revision {
+			u = u.Clone()
+			u.Grants = Granted(u.Grants, g.Grant)
+			r.UserRevision = r.Revision
+			err = errors.Join(err, r.putUser(u))
+		}
+	}
+	return err
+}
+
+// Granted adds a grant to those of a user, unless it is among them.
+func Granted(grants []statement.Grant, grant statement.Grant) []statement.Grant {
+	at, granted := slices.BinarySearchFunc(grants, grant, func(a, b statement.Grant) int {
+		return cmp.Or(cmp.Compare(a.Domain, b.Domain), cmp.Compare(a.Right, b.Right))
+	})
+	if granted {
+		return grants
+	}
+	return slices.Insert(grants, at, grant)
 }
 
 func (r restoration) VisitDomainImport(c *record.DomainImport) error {
@@ -98,7 +144,7 @@ func (r restoration) VisitDomainImport(c *record.DomainImport) error {
 	r.Revision = max(r.Revision, d.Revision)
 	d.Born = r.change()
 	d.Revision, d.Restoring = d.Born, r.e.Reference
-	return cmp.Or(r.move(machine.RestoreEventDomain), r.putDomain(d, nil))
+	return cmp.Or(r.move(machine.RestoreEventDomain), r.putDomain(d, nil), r.giveGrants(d.Name))
 }
 
 func (r restoration) VisitVersionImport(c *record.VersionImport) error {
@@ -153,6 +199,7 @@ func (r restoration) VisitDomainCompletion(c *record.DomainCompletion) error {
 	next := d.Record.Clone()
 	if next.Restoring, next.Revision, next.Nodes = "", r.change(), c.Nodes; c.Resume {
 		next.Status, next.Clock = record.DomainStatusRunning, c.Clock
+		next.Rewinds = c.Rewinds
 	}
 	return errors.Join(err, r.putDomain(next, d.Schedule.Models))
 }

@@ -1,11 +1,14 @@
 package state
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/controlplane/registry"
 	"nervix/generated/failure"
+	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/statement"
 )
@@ -115,4 +118,46 @@ func TestAFailedRestoreLeavesADomainThatCanOnlyBeDropped(t *testing.T) {
 		require.ErrorIs(t, l.apply(&record.Record{Reference: r, Effect: effect, Final: true}).Refusal, failure.CodeRestoreIncomplete)
 	}
 	l.ok(&record.Record{Reference: r, Effect: &record.DomainRemoval{Domain: "d", Base: l.base()}, Outcome: text("x"), Final: true})
+}
+
+func TestGrantsOnADomainComeWithItsCreation(t *testing.T) {
+	l := withRestore(t)
+	all := []statement.Grant{{Right: statement.RightRead}, {Right: statement.RightRead, Domain: "d"}, {Right: statement.RightAdmin, Domain: "shop"}}
+	grants := func(name string) []statement.Grant {
+		u, _ := l.machine.View().User(name)
+		return u.Grants
+	}
+	users := []record.User{{Name: "eve", Limited: true, Grants: all}, {Name: "bob", Limited: true, Grants: all}}
+	l.ok(l.step(0, &record.UserImport{Base: l.machine.View().UserRevision, Users: users, GrantsWait: true}))
+	require.Equal(t, all[:1], grants("eve"))
+	l.ok(&record.Enrol{User: record.UserCreation{Name: "bob"}})
+	l.ok(l.step(1, &record.DomainImport{Domain: record.Domain{Name: "d"}}))
+	require.Equal(t, all[:2], grants("eve"))
+	require.Empty(t, grants("bob"), "a namesake of the imported user")
+}
+
+func TestOnlyTheOwnerFinishesARewind(t *testing.T) {
+	l := withRestore(t)
+	l.define()
+	reader, completion := record.GroupReader{Client: "c", Group: "g", Topic: "t"}, l.completion()
+	change := completion.Change.(*record.DomainCompletion)
+	change.Rewinds = []record.Rewind{{Reader: reader, Done: []int32{1}}}
+	change.Nodes = append(change.Nodes, record.ScheduledNode{Key: model.Key{Kind: model.KindIngestor, Name: "i"}, Primary: "n1"})
+	slices.SortFunc(change.Nodes, func(a, b record.ScheduledNode) int { return registry.CompareKeys(a.Key, b.Key) })
+	l.ok(completion)
+	domain := func() *record.Domain {
+		d, _ := l.machine.View().Domain("d")
+		return d.Record
+	}
+	finish := func(node string, born uint64, partition int32) *record.FinishRewind {
+		return &record.FinishRewind{Domain: "d", Born: born, Ingestor: "i", Node: node, Reader: reader, Partitions: []int32{partition}, Of: 3}
+	}
+	before := domain()
+	require.True(t, l.apply(finish("n2", before.Born, 0)).Stale)
+	require.True(t, l.apply(finish("n1", before.Born-1, 0)).Stale)
+	l.ok(finish("n1", before.Born, 0))
+	require.Equal(t, []int32{0, 1}, domain().Rewinds[0].Done)
+	l.ok(finish("n1", before.Born, 2))
+	require.Empty(t, domain().Rewinds)
+	require.Equal(t, before.Revision, domain().Revision)
 }

@@ -996,6 +996,9 @@ func (v *CutReport) Clone() *CutReport {
 	}
 	c := *v
 	c.Offsets = append(v.Offsets[:0:0], v.Offsets...)
+	for i := range c.Offsets {
+		c.Offsets[i] = *v.Offsets[i].Clone()
+	}
 	return &c
 }
 
@@ -1005,6 +1008,7 @@ func (v *GroupOffset) Clone() *GroupOffset {
 		return nil
 	}
 	c := *v
+	c.TopicID = append(v.TopicID[:0:0], v.TopicID...)
 	return &c
 }
 

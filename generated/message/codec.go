@@ -779,6 +779,9 @@ func (v *Pause) WireSize() canonical.Size {
 	if len(v.Branch) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 5))
 	}
+	if v.Cut {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
 	return size
 }
 
@@ -1244,9 +1247,19 @@ func (v *CutOrder) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *CutReport) WireSize() canonical.Size {
+	size := canonical.SizeOf(3, 2)
+	if v.Unsent != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(4, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *CutReport) Encode() ([]byte, error) {
-	e := canonical.NewEncoder("CutReport", canonical.SizeOf(3, 2))
+	e := canonical.NewEncoder("CutReport", v.WireSize())
 	CutReportToWire(e, v)
 	return e.Finish()
 }
@@ -1265,6 +1278,16 @@ func DecodeCutReport(data []byte) (*CutReport, error) {
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *CutReport) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *GroupOffset) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 1)
+	if len(v.TopicID) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
+	return size
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.

@@ -477,7 +477,8 @@ func (a *Pause) Equal(b *Pause) bool {
 		a.Handoff == b.Handoff &&
 		a.Limit == b.Limit &&
 		a.Reset == b.Reset &&
-		bytes.Equal(a.Branch, b.Branch)
+		bytes.Equal(a.Branch, b.Branch) &&
+		a.Cut == b.Cut
 }
 
 // Equal compares all fields deeply.
@@ -1019,7 +1020,8 @@ func (a *CutReport) Equal(b *CutReport) bool {
 		a.Dropped == b.Dropped &&
 		a.Rejected == b.Rejected &&
 		equalMessageGroupOffsetLists(a.Offsets, b.Offsets) &&
-		a.Waiting == b.Waiting
+		a.Waiting == b.Waiting &&
+		a.Unsent == b.Unsent
 }
 
 // Equal compares all fields deeply.
@@ -1029,7 +1031,8 @@ func (a *GroupOffset) Equal(b *GroupOffset) bool {
 	}
 	return a.Ingestor == b.Ingestor &&
 		a.Partition == b.Partition &&
-		a.Next == b.Next
+		a.Next == b.Next &&
+		bytes.Equal(a.TopicID, b.TopicID)
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "681aa3fad83418ba7d4d354ab8b7b7d953776d5d614640dd5ef151cec33123ff"
+const Fingerprint = "c39a38d56389398354d4e1bbd3130bdd4bf284c91ceafa21257cf5c93fc28629"

@@ -470,6 +470,8 @@ type Pause struct {
 	Reset string
 	// Branch: As in record.Reset.
 	Branch []byte
+	// Cut: It is for a backup, and waits for no emitter that is stuck.
+	Cut bool
 }
 
 // Order: A request of the leader. Its repetitions ask how far the node has come.
@@ -1078,6 +1080,8 @@ type CutReport struct {
 	Offsets []GroupOffset
 	// Waiting: The rows in REQUIRED WAIT.
 	Waiting uint64
+	// Unsent: The rows that stuck emitters hold, and that no source or state delivers again.
+	Unsent uint64
 }
 
 // GroupOffset: Where a consumer group stands in one partition.
@@ -1086,8 +1090,10 @@ type GroupOffset struct {
 	Ingestor string
 	// Partition: Its number.
 	Partition int32
-	// Next: Offset of the first record that is not done.
+	// Next: Offset of the first record that is not done; -1 when the ingestor does not know it.
 	Next int64
+	// TopicID: Tells the topic from another one of the same name; empty when it is not known.
+	TopicID []byte
 }
 
 // CutQuestion: Asks for a piece of a pinned state.

@@ -11,6 +11,9 @@ func (v *Pause) Unreleased() string {
 	if len(v.Branch) > 0 {
 		return "Pause.Branch"
 	}
+	if v.Cut {
+		return "Pause.Cut"
+	}
 	return ""
 }
 
@@ -28,6 +31,29 @@ func (v *Order) Unreleased() string {
 func (v *Compliance) Unreleased() string {
 	if v.Compiling {
 		return "Compliance.Compiling"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *CutReport) Unreleased() string {
+	for i := range v.Offsets {
+		if name := v.Offsets[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	if v.Unsent != 0 {
+		return "CutReport.Unsent"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *GroupOffset) Unreleased() string {
+	if len(v.TopicID) > 0 {
+		return "GroupOffset.TopicID"
 	}
 	return ""
 }

@@ -880,6 +880,7 @@ func PauseToWire(e *canonical.Encoder, v *Pause) {
 	e.Int64(16, v.Limit)
 	e.Text("reset", 3, v.Reset)
 	e.Bytes("branch", 4, v.Branch)
+	e.Bool(66, v.Cut)
 }
 
 // PauseFromWire reads the wire form of the record.
@@ -893,6 +894,7 @@ func PauseFromWire(d *canonical.Decoder, v *Pause) {
 	v.Limit = d.Int64(16)
 	v.Reset = d.Text("reset", 3)
 	v.Branch = d.Bytes("branch", 4)
+	v.Cut = d.Bool(66)
 }
 
 // OrderToWire fills the wire form of the record.
@@ -1926,12 +1928,13 @@ func CutReportToWire(e *canonical.Encoder, v *CutReport) {
 	e.Text("fault", 0, v.Fault)
 	e.Uint64(0, v.Dropped)
 	e.Uint64(8, v.Rejected)
-	if e.List("offsets", 1, len(v.Offsets), canonical.SizeOf(2, 1)) {
+	if e.List("offsets", 1, len(v.Offsets), canonical.Longest(v.Offsets, (*GroupOffset).WireSize)) {
 		for i := 0; e.Element(i); i++ {
 			GroupOffsetToWire(e, &v.Offsets[i])
 		}
 	}
 	e.Uint64(16, v.Waiting)
+	e.Uint64(24, v.Unsent)
 }
 
 // CutReportFromWire reads the wire form of the record.
@@ -1946,6 +1949,7 @@ func CutReportFromWire(d *canonical.Decoder, v *CutReport) {
 		}
 	}
 	v.Waiting = d.Uint64(16)
+	v.Unsent = d.Uint64(24)
 }
 
 // GroupOffsetToWire fills the wire form of the record.
@@ -1953,6 +1957,7 @@ func GroupOffsetToWire(e *canonical.Encoder, v *GroupOffset) {
 	e.Text("ingestor", 0, v.Ingestor)
 	e.Int32(0, v.Partition)
 	e.Int64(8, v.Next)
+	e.Bytes("topic_id", 1, v.TopicID)
 }
 
 // GroupOffsetFromWire reads the wire form of the record.
@@ -1960,6 +1965,7 @@ func GroupOffsetFromWire(d *canonical.Decoder, v *GroupOffset) {
 	v.Ingestor = d.Text("ingestor", 0)
 	v.Partition = d.Int32(0)
 	v.Next = d.Int64(8)
+	v.TopicID = d.Bytes("topic_id", 1)
 }
 
 // CutQuestionToWire fills the wire form of the record.

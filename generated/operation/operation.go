@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "43dabacc45ee69f839ec20c34a11bb5e5aef6ab39294fb3908a0b1d9e7a088c5"
+const Fingerprint = "d97b558d7509c7931d8b0c0f0169deced3d72e9ef825a8af7fc7e4f715f232b8"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "0f64388ce69fbc2aa4b768c6f38d1bfa0cc9af336f2a082926fac635fc6615a2"
@@ -449,8 +449,8 @@ var StoppingNodeDrain = &Request[*message.Departure, *message.DepartureStatus]{
 	Answer:    message.DecodeDepartureStatus,
 }
 
-// StateReign asks the leader to propose a record.BeginReign or record.SetHolders of the caller,
-// and is answered once that is applied.
+// StateReign asks the leader to propose a record.BeginReign, record.SetHolders or
+// record.FinishRewind of the caller, and is answered once that is applied.
 var StateReign = &Request[*message.Chunk, *message.Applied]{
 	Operation: Operation{Name: "state_reign", Quota: QuotaCommands, Deadline: 2 * time.Second, Limit: 16 << 10},
 	Request:   message.DecodeChunk,

@@ -81,6 +81,50 @@ func (v *Domain) Clone() *Domain {
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}
+	c.Rewinds = append(v.Rewinds[:0:0], v.Rewinds...)
+	for i := range c.Rewinds {
+		c.Rewinds[i] = *v.Rewinds[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *GroupReader) Clone() *GroupReader {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Rewind) Clone() *Rewind {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.TopicID = append(v.TopicID[:0:0], v.TopicID...)
+	c.Offsets = append(v.Offsets[:0:0], v.Offsets...)
+	c.Done = append(v.Done[:0:0], v.Done...)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RewindOffset) Clone() *RewindOffset {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *FinishRewind) Clone() *FinishRewind {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Partitions = append(v.Partitions[:0:0], v.Partitions...)
 	return &c
 }
 
@@ -765,6 +809,16 @@ func (v *Restoration) Clone() *Restoration {
 	}
 	c := *v
 	c.BLAKE3 = append(v.BLAKE3[:0:0], v.BLAKE3...)
+	c.Grants = append(v.Grants[:0:0], v.Grants...)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *AwaitedGrant) Clone() *AwaitedGrant {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -847,6 +901,10 @@ func (v *DomainCompletion) Clone() *DomainCompletion {
 	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
+	}
+	c.Rewinds = append(v.Rewinds[:0:0], v.Rewinds...)
+	for i := range c.Rewinds {
+		c.Rewinds[i] = *v.Rewinds[i].Clone()
 	}
 	return &c
 }
@@ -1027,6 +1085,8 @@ func CloneCommand(value Command) Command {
 	case *SetHolders:
 		return v.Clone()
 	case *AdvanceRestore:
+		return v.Clone()
+	case *FinishRewind:
 		return v.Clone()
 	}
 	return nil

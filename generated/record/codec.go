@@ -131,6 +131,9 @@ func (v *Domain) WireSize() canonical.Size {
 	if v.Resumes != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(5, 0))
 	}
+	if len(v.Rewinds) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 8))
+	}
 	return size
 }
 
@@ -582,6 +585,36 @@ func DecodeCopies(data []byte) (*Copies, error) {
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Copies) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Restoration) WireSize() canonical.Size {
+	size := canonical.SizeOf(4, 1)
+	if len(v.Grants) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *UserImport) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 1)
+	if v.GrantsWait {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *DomainCompletion) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 4)
+	if len(v.Rewinds) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	return size
 }
 
 // WireSize is that of the first release of the record, and larger only where a later field has a

@@ -56,6 +56,18 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.Domain).Equal,
 		})
 	})
+	t.Run("GroupReader", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.GroupReader(), canonical.SizeOf(0, 3), record.GroupReaderToWire, record.GroupReaderFromWire, (*record.GroupReader).Equal, (*record.GroupReader).Clone))
+	})
+	t.Run("Rewind", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Rewind(), canonical.SizeOf(0, 4), record.RewindToWire, record.RewindFromWire, (*record.Rewind).Equal, (*record.Rewind).Clone))
+	})
+	t.Run("RewindOffset", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.RewindOffset(), canonical.SizeOf(2, 0), record.RewindOffsetToWire, record.RewindOffsetFromWire, (*record.RewindOffset).Equal, (*record.RewindOffset).Clone))
+	})
+	t.Run("FinishRewind", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.FinishRewind(), canonical.SizeOf(2, 5), record.FinishRewindToWire, record.FinishRewindFromWire, (*record.FinishRewind).Equal, (*record.FinishRewind).Clone))
+	})
 	t.Run("Resource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Resource]{
 			Clone:  (*record.Resource).Clone,
@@ -309,7 +321,10 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Relocation(), canonical.SizeOf(1, 2), record.RelocationToWire, record.RelocationFromWire, (*record.Relocation).Equal, (*record.Relocation).Clone))
 	})
 	t.Run("Restoration", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Restoration(), canonical.SizeOf(4, 1), record.RestorationToWire, record.RestorationFromWire, (*record.Restoration).Equal, (*record.Restoration).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Restoration(), canonical.SizeOf(4, 2), record.RestorationToWire, record.RestorationFromWire, (*record.Restoration).Equal, (*record.Restoration).Clone))
+	})
+	t.Run("AwaitedGrant", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.AwaitedGrant(), canonical.SizeOf(1, 2), record.AwaitedGrantToWire, record.AwaitedGrantFromWire, (*record.AwaitedGrant).Equal, (*record.AwaitedGrant).Clone))
 	})
 	t.Run("AdvanceRestore", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.AdvanceRestore(), canonical.SizeOf(1, 2), record.AdvanceRestoreToWire, record.AdvanceRestoreFromWire, (*record.AdvanceRestore).Equal, (*record.AdvanceRestore).Clone))
@@ -330,7 +345,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.StateImport(), canonical.SizeOf(0, 1), record.StateImportToWire, record.StateImportFromWire, (*record.StateImport).Equal, (*record.StateImport).Clone))
 	})
 	t.Run("DomainCompletion", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.DomainCompletion(), canonical.SizeOf(2, 4), record.DomainCompletionToWire, record.DomainCompletionFromWire, (*record.DomainCompletion).Equal, (*record.DomainCompletion).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.DomainCompletion(), canonical.SizeOf(2, 5), record.DomainCompletionToWire, record.DomainCompletionFromWire, (*record.DomainCompletion).Equal, (*record.DomainCompletion).Clone))
 	})
 	t.Run("HolderRemoval", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.HolderRemoval(), canonical.SizeOf(0, 1), record.HolderRemovalToWire, record.HolderRemovalFromWire, (*record.HolderRemoval).Equal, (*record.HolderRemoval).Clone))

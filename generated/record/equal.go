@@ -104,7 +104,52 @@ func (a *Domain) Equal(b *Domain) bool {
 		equalRecordScheduledNodeLists(a.Nodes, b.Nodes) &&
 		a.Born == b.Born &&
 		a.Restoring == b.Restoring &&
-		a.Resumes == b.Resumes
+		a.Resumes == b.Resumes &&
+		equalRecordRewindLists(a.Rewinds, b.Rewinds)
+}
+
+// Equal compares all fields deeply.
+func (a *GroupReader) Equal(b *GroupReader) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Group == b.Group &&
+		a.Topic == b.Topic
+}
+
+// Equal compares all fields deeply.
+func (a *Rewind) Equal(b *Rewind) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Reader.Equal(&b.Reader) &&
+		bytes.Equal(a.TopicID, b.TopicID) &&
+		equalRecordRewindOffsetLists(a.Offsets, b.Offsets) &&
+		equalInt32Lists(a.Done, b.Done)
+}
+
+// Equal compares all fields deeply.
+func (a *RewindOffset) Equal(b *RewindOffset) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Partition == b.Partition &&
+		a.Next == b.Next
+}
+
+// Equal compares all fields deeply.
+func (a *FinishRewind) Equal(b *FinishRewind) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Born == b.Born &&
+		a.Ingestor == b.Ingestor &&
+		a.Node == b.Node &&
+		a.Reader.Equal(&b.Reader) &&
+		equalInt32Lists(a.Partitions, b.Partitions) &&
+		a.Of == b.Of
 }
 
 // Equal compares all fields deeply.
@@ -778,7 +823,18 @@ func (a *Restoration) Equal(b *Restoration) bool {
 		a.Steps == b.Steps &&
 		a.Created == b.Created &&
 		a.Skipped == b.Skipped &&
-		a.Replaced == b.Replaced
+		a.Replaced == b.Replaced &&
+		equalRecordAwaitedGrantLists(a.Grants, b.Grants)
+}
+
+// Equal compares all fields deeply.
+func (a *AwaitedGrant) Equal(b *AwaitedGrant) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.User == b.User &&
+		a.Revision == b.Revision &&
+		a.Grant.Equal(&b.Grant)
 }
 
 // Equal compares all fields deeply.
@@ -798,7 +854,8 @@ func (a *UserImport) Equal(b *UserImport) bool {
 	}
 	return a.Base == b.Base &&
 		equalRecordUserLists(a.Users, b.Users) &&
-		a.Skipped == b.Skipped
+		a.Skipped == b.Skipped &&
+		a.GrantsWait == b.GrantsWait
 }
 
 // Equal compares all fields deeply.
@@ -844,7 +901,8 @@ func (a *DomainCompletion) Equal(b *DomainCompletion) bool {
 		a.Resume == b.Resume &&
 		a.Clock.Equal(b.Clock) &&
 		a.Base == b.Base &&
-		equalRecordScheduledNodeLists(a.Nodes, b.Nodes)
+		equalRecordScheduledNodeLists(a.Nodes, b.Nodes) &&
+		equalRecordRewindLists(a.Rewinds, b.Rewinds)
 }
 
 // Equal compares all fields deeply.
@@ -1060,6 +1118,9 @@ func EqualCommand(a, b Command) bool {
 	case *AdvanceRestore:
 		y, same := b.(*AdvanceRestore)
 		return same && x.Equal(y)
+	case *FinishRewind:
+		y, same := b.(*FinishRewind)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1096,6 +1157,33 @@ func equalRecordScheduledNodeLists(a, b []ScheduledNode) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
 		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordRewindLists(a, b []Rewind) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordRewindOffsetLists(a, b []RewindOffset) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalInt32Lists(a, b []int32) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
 	}
 	return same
 }
@@ -1231,6 +1319,15 @@ func equalUint64Lists(a, b []uint64) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
 		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordAwaitedGrantLists(a, b []AwaitedGrant) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
 	}
 	return same
 }

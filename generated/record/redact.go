@@ -440,7 +440,7 @@ func (v AdvanceRestore) LogValue() slog.Value {
 
 // String gives the record without its sensitive values.
 func (v UserImport) String() string {
-	return fmt.Sprintf("UserImport{Base:%+v Users:%+v Skipped:%+v}", v.Base, v.Users, v.Skipped)
+	return fmt.Sprintf("UserImport{Base:%+v Users:%+v Skipped:%+v GrantsWait:%+v}", v.Base, v.Users, v.Skipped, v.GrantsWait)
 }
 
 // GoString gives the same text as String.

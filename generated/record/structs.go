@@ -135,6 +135,57 @@ type Domain struct {
 	// Resumes: How many of the latest STARTs in a row were START RESUME. Materialized rows count for
 	// StartVersion less this.
 	Resumes uint64
+	// Rewinds: The consumer groups that have yet to go back to where its restored state stands.
+	Rewinds []Rewind
+}
+
+// GroupReader: A consumer group in one topic. Several ingestors may share it.
+type GroupReader struct {
+	// Client: The client that names its brokers.
+	Client string
+	// Group: The group.
+	Group string
+	// Topic: The topic.
+	Topic string
+}
+
+// Rewind: Where a consumer group stood at the cut of a backup. Each partition goes back there
+// once, before it is read.
+type Rewind struct {
+	// Reader: The group.
+	Reader GroupReader
+	// TopicID: Tells the topic from another one of the same name; empty when it is not known.
+	TopicID []byte
+	// Offsets: Ascending. A partition without one goes back to its oldest record.
+	Offsets []RewindOffset
+	// Done: The partitions that stay where the group has them, ascending.
+	Done []int32
+}
+
+// RewindOffset: The position in one partition.
+type RewindOffset struct {
+	// Partition: Its number.
+	Partition int32
+	// Next: Offset of the first record that was not done.
+	Next int64
+}
+
+// FinishRewind: Records that the broker has the offsets of a Rewind in some partitions.
+type FinishRewind struct {
+	// Domain: The domain.
+	Domain string
+	// Born: That of the domain.
+	Born uint64
+	// Ingestor: The ingestor that has committed them.
+	Ingestor string
+	// Node: Its primary.
+	Node string
+	// Reader: The group.
+	Reader GroupReader
+	// Partitions: The partitions.
+	Partitions []int32
+	// Of: The number of all partitions of the topic. The Rewind ends with the last of them.
+	Of uint32
 }
 
 // Resource: A declared resource with the versions that were uploaded.
@@ -938,6 +989,18 @@ type Restoration struct {
 	Skipped uint32
 	// Replaced: Users that it has replaced.
 	Replaced uint32
+	// Grants: Those of its users on domains that it has not created yet.
+	Grants []AwaitedGrant
+}
+
+// AwaitedGrant: A grant that comes with the creation of its domain.
+type AwaitedGrant struct {
+	// User: The user.
+	User string
+	// Revision: That of the user, which tells it from a later namesake.
+	Revision uint64
+	// Grant: The grant.
+	Grant statement.Grant
 }
 
 // AdvanceRestore: Applies a step of a RESTORE, or a part of one, and records that in its
@@ -959,6 +1022,8 @@ type UserImport struct {
 	Users []User
 	// Skipped: The number of the others.
 	Skipped uint32
+	// GrantsWait: A grant on a domain waits for the step that creates it.
+	GrantsWait bool
 }
 
 // DomainImport: Creates a stopped domain that only its RESTORE may change.
@@ -1003,6 +1068,8 @@ type DomainCompletion struct {
 	Base uint64
 	// Nodes: The complete placement that follows.
 	Nodes []ScheduledNode
+	// Rewinds: Those of the domain.
+	Rewinds []Rewind
 }
 
 // HolderRemoval: The effect of DROP NODE for a name that is no member and still holds state.

@@ -154,6 +154,7 @@ func (*RaiseRelease) isCommand()     {}
 func (*BeginReign) isCommand()       {}
 func (*SetHolders) isCommand()       {}
 func (*AdvanceRestore) isCommand()   {}
+func (*FinishRewind) isCommand()     {}
 
 // CommandVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -179,6 +180,7 @@ type CommandVisitor[R any] interface {
 	VisitBeginReign(*BeginReign) R
 	VisitSetHolders(*SetHolders) R
 	VisitAdvanceRestore(*AdvanceRestore) R
+	VisitFinishRewind(*FinishRewind) R
 }
 
 // VisitCommand calls the method of the value's variant; value must not be nil.
@@ -226,6 +228,8 @@ func VisitCommand[R any](value Command, visitor CommandVisitor[R]) R {
 		return visitor.VisitSetHolders(v)
 	case *AdvanceRestore:
 		return visitor.VisitAdvanceRestore(v)
+	case *FinishRewind:
+		return visitor.VisitFinishRewind(v)
 	}
 	panic("record: nil Command")
 }

@@ -10,6 +10,9 @@ func (v *Domain) Unreleased() string {
 	if v.Resumes != 0 {
 		return "Domain.Resumes"
 	}
+	if len(v.Rewinds) > 0 {
+		return "Domain.Rewinds"
+	}
 	return ""
 }
 
@@ -18,6 +21,11 @@ func (v *Domain) Unreleased() string {
 func (v *Execution) Unreleased() string {
 	if name := statement.UnreleasedStatement(v.Statement); name != "" {
 		return name
+	}
+	if v.Restoration != nil {
+		if name := v.Restoration.Unreleased(); name != "" {
+			return name
+		}
 	}
 	if len(v.Alongside) > 0 {
 		return "Execution.Alongside"
@@ -126,6 +134,15 @@ func (v *StoreReport) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *Restoration) Unreleased() string {
+	if len(v.Grants) > 0 {
+		return "Restoration.Grants"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *AdvanceRestore) Unreleased() string {
 	if name := UnreleasedRestoreChange(v.Change); name != "" {
 		return name
@@ -135,9 +152,27 @@ func (v *AdvanceRestore) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *UserImport) Unreleased() string {
+	if v.GrantsWait {
+		return "UserImport.GrantsWait"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *DomainImport) Unreleased() string {
 	if name := v.Domain.Unreleased(); name != "" {
 		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *DomainCompletion) Unreleased() string {
+	if len(v.Rewinds) > 0 {
+		return "DomainCompletion.Rewinds"
 	}
 	return ""
 }
@@ -155,7 +190,11 @@ func (v *DomainSchedule) Unreleased() string {
 // empty if there is none.
 func UnreleasedRestoreChange(v RestoreChange) string {
 	switch v := v.(type) {
+	case *UserImport:
+		return v.Unreleased()
 	case *DomainImport:
+		return v.Unreleased()
+	case *DomainCompletion:
 		return v.Unreleased()
 	}
 	return ""
@@ -189,6 +228,8 @@ func UnreleasedCommand(v Command) string {
 		return v.Unreleased()
 	case *AdvanceRestore:
 		return v.Unreleased()
+	case *FinishRewind:
+		return "FinishRewind"
 	}
 	return ""
 }

@@ -181,6 +181,11 @@ func DomainToWire(e *canonical.Encoder, v *Domain) {
 	e.Uint64(24, v.Born)
 	e.Text("restoring", 6, v.Restoring)
 	e.Uint64(32, v.Resumes)
+	if e.List("rewinds", 7, len(v.Rewinds), canonical.SizeOf(0, 4)) {
+		for i := 0; e.Element(i); i++ {
+			RewindToWire(e, &v.Rewinds[i])
+		}
+	}
 }
 
 // DomainFromWire reads the wire form of the record.
@@ -215,6 +220,97 @@ func DomainFromWire(d *canonical.Decoder, v *Domain) {
 	v.Born = d.Uint64(24)
 	v.Restoring = d.Text("restoring", 6)
 	v.Resumes = d.Uint64(32)
+	if n := d.List("rewinds", 7); n > 0 {
+		v.Rewinds = make([]Rewind, n)
+		for i := 0; d.Element(i); i++ {
+			RewindFromWire(d, &v.Rewinds[i])
+		}
+	}
+}
+
+// GroupReaderToWire fills the wire form of the record.
+func GroupReaderToWire(e *canonical.Encoder, v *GroupReader) {
+	e.Text("client", 0, v.Client)
+	e.Text("group", 1, v.Group)
+	e.Text("topic", 2, v.Topic)
+}
+
+// GroupReaderFromWire reads the wire form of the record.
+func GroupReaderFromWire(d *canonical.Decoder, v *GroupReader) {
+	v.Client = d.Text("client", 0)
+	v.Group = d.Text("group", 1)
+	v.Topic = d.Text("topic", 2)
+}
+
+// RewindToWire fills the wire form of the record.
+func RewindToWire(e *canonical.Encoder, v *Rewind) {
+	if e.Enter("reader", 0, canonical.SizeOf(0, 3)) {
+		GroupReaderToWire(e, &v.Reader)
+		e.Leave()
+	}
+	e.Bytes("topic_id", 1, v.TopicID)
+	if e.List("offsets", 2, len(v.Offsets), canonical.SizeOf(2, 0)) {
+		for i := 0; e.Element(i); i++ {
+			RewindOffsetToWire(e, &v.Offsets[i])
+		}
+	}
+	e.Int32List("done", 3, v.Done)
+}
+
+// RewindFromWire reads the wire form of the record.
+func RewindFromWire(d *canonical.Decoder, v *Rewind) {
+	if d.Enter("reader", 0) {
+		GroupReaderFromWire(d, &v.Reader)
+		d.Leave()
+	}
+	v.TopicID = d.Bytes("topic_id", 1)
+	if n := d.List("offsets", 2); n > 0 {
+		v.Offsets = make([]RewindOffset, n)
+		for i := 0; d.Element(i); i++ {
+			RewindOffsetFromWire(d, &v.Offsets[i])
+		}
+	}
+	v.Done = d.Int32List("done", 3)
+}
+
+// RewindOffsetToWire fills the wire form of the record.
+func RewindOffsetToWire(e *canonical.Encoder, v *RewindOffset) {
+	e.Int32(0, v.Partition)
+	e.Int64(8, v.Next)
+}
+
+// RewindOffsetFromWire reads the wire form of the record.
+func RewindOffsetFromWire(d *canonical.Decoder, v *RewindOffset) {
+	v.Partition = d.Int32(0)
+	v.Next = d.Int64(8)
+}
+
+// FinishRewindToWire fills the wire form of the record.
+func FinishRewindToWire(e *canonical.Encoder, v *FinishRewind) {
+	e.Text("domain", 0, v.Domain)
+	e.Uint64(0, v.Born)
+	e.Text("ingestor", 1, v.Ingestor)
+	e.Text("node", 2, v.Node)
+	if e.Enter("reader", 3, canonical.SizeOf(0, 3)) {
+		GroupReaderToWire(e, &v.Reader)
+		e.Leave()
+	}
+	e.Int32List("partitions", 4, v.Partitions)
+	e.Uint32(8, v.Of)
+}
+
+// FinishRewindFromWire reads the wire form of the record.
+func FinishRewindFromWire(d *canonical.Decoder, v *FinishRewind) {
+	v.Domain = d.Text("domain", 0)
+	v.Born = d.Uint64(0)
+	v.Ingestor = d.Text("ingestor", 1)
+	v.Node = d.Text("node", 2)
+	if d.Enter("reader", 3) {
+		GroupReaderFromWire(d, &v.Reader)
+		d.Leave()
+	}
+	v.Partitions = d.Int32List("partitions", 4)
+	v.Of = d.Uint32(8)
 }
 
 // ResourceToWire fills the wire form of the record.
@@ -430,7 +526,7 @@ func ExecutionToWire(e *canonical.Encoder, v *Execution) {
 	}
 	e.Text("token", 13, v.Token)
 	e.Int64(24, v.Deadline)
-	if v.Restoration != nil && e.Enter("restoration", 14, canonical.SizeOf(4, 1)) {
+	if v.Restoration != nil && e.Enter("restoration", 14, v.Restoration.WireSize()) {
 		RestorationToWire(e, v.Restoration)
 		e.Leave()
 	}
@@ -1859,6 +1955,11 @@ func RestorationToWire(e *canonical.Encoder, v *Restoration) {
 	e.Uint32(16, v.Created)
 	e.Uint32(20, v.Skipped)
 	e.Uint32(24, v.Replaced)
+	if e.List("grants", 1, len(v.Grants), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			AwaitedGrantToWire(e, &v.Grants[i])
+		}
+	}
 }
 
 // RestorationFromWire reads the wire form of the record.
@@ -1870,6 +1971,32 @@ func RestorationFromWire(d *canonical.Decoder, v *Restoration) {
 	v.Created = d.Uint32(16)
 	v.Skipped = d.Uint32(20)
 	v.Replaced = d.Uint32(24)
+	if n := d.List("grants", 1); n > 0 {
+		v.Grants = make([]AwaitedGrant, n)
+		for i := 0; d.Element(i); i++ {
+			AwaitedGrantFromWire(d, &v.Grants[i])
+		}
+	}
+}
+
+// AwaitedGrantToWire fills the wire form of the record.
+func AwaitedGrantToWire(e *canonical.Encoder, v *AwaitedGrant) {
+	e.Text("user", 0, v.User)
+	e.Uint64(0, v.Revision)
+	if e.Enter("grant", 1, canonical.SizeOf(1, 1)) {
+		statement.GrantToWire(e, &v.Grant)
+		e.Leave()
+	}
+}
+
+// AwaitedGrantFromWire reads the wire form of the record.
+func AwaitedGrantFromWire(d *canonical.Decoder, v *AwaitedGrant) {
+	v.User = d.Text("user", 0)
+	v.Revision = d.Uint64(0)
+	if d.Enter("grant", 1) {
+		statement.GrantFromWire(d, &v.Grant)
+		d.Leave()
+	}
 }
 
 // AdvanceRestoreToWire fills the wire form of the record.
@@ -1901,6 +2028,7 @@ func UserImportToWire(e *canonical.Encoder, v *UserImport) {
 		}
 	}
 	e.Uint32(8, v.Skipped)
+	e.Bool(96, v.GrantsWait)
 }
 
 // UserImportFromWire reads the wire form of the record.
@@ -1913,6 +2041,7 @@ func UserImportFromWire(d *canonical.Decoder, v *UserImport) {
 		}
 	}
 	v.Skipped = d.Uint32(8)
+	v.GrantsWait = d.Bool(96)
 }
 
 // DomainImportToWire fills the wire form of the record.
@@ -1997,6 +2126,11 @@ func DomainCompletionToWire(e *canonical.Encoder, v *DomainCompletion) {
 			ScheduledNodeToWire(e, &v.Nodes[i])
 		}
 	}
+	if e.List("rewinds", 4, len(v.Rewinds), canonical.SizeOf(0, 4)) {
+		for i := 0; e.Element(i); i++ {
+			RewindToWire(e, &v.Rewinds[i])
+		}
+	}
 }
 
 // DomainCompletionFromWire reads the wire form of the record.
@@ -2019,6 +2153,12 @@ func DomainCompletionFromWire(d *canonical.Decoder, v *DomainCompletion) {
 		v.Nodes = make([]ScheduledNode, n)
 		for i := 0; d.Element(i); i++ {
 			ScheduledNodeFromWire(d, &v.Nodes[i])
+		}
+	}
+	if n := d.List("rewinds", 4); n > 0 {
+		v.Rewinds = make([]Rewind, n)
+		for i := 0; d.Element(i); i++ {
+			RewindFromWire(d, &v.Rewinds[i])
 		}
 	}
 }
@@ -2183,7 +2323,7 @@ func DomainScheduleFromWire(d *canonical.Decoder, v *DomainSchedule) {
 func RestoreChangeToWire(e *canonical.Encoder, value RestoreChange) {
 	switch v := value.(type) {
 	case *UserImport:
-		e.Variant(1, canonical.SizeOf(2, 1))
+		e.Variant(1, v.WireSize())
 		UserImportToWire(e, v)
 	case *DomainImport:
 		e.Variant(2, canonical.SizeOf(0, 1))
@@ -2198,7 +2338,7 @@ func RestoreChangeToWire(e *canonical.Encoder, value RestoreChange) {
 		e.Variant(5, canonical.SizeOf(0, 1))
 		StateImportToWire(e, v)
 	case *DomainCompletion:
-		e.Variant(6, canonical.SizeOf(2, 4))
+		e.Variant(6, v.WireSize())
 		DomainCompletionToWire(e, v)
 	default:
 		e.Missing()
@@ -2422,6 +2562,9 @@ func CommandToWire(e *canonical.Encoder, value Command) {
 	case *AdvanceRestore:
 		e.Variant(21, canonical.SizeOf(1, 2))
 		AdvanceRestoreToWire(e, v)
+	case *FinishRewind:
+		e.Variant(22, canonical.SizeOf(2, 5))
+		FinishRewindToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -2429,7 +2572,7 @@ func CommandToWire(e *canonical.Encoder, value Command) {
 
 // CommandFromWire reads the wire form of the union.
 func CommandFromWire(d *canonical.Decoder) Command {
-	switch d.Variant(21) {
+	switch d.Variant(22) {
 	case 1:
 		v := new(Configure)
 		ConfigureFromWire(d, v)
@@ -2513,6 +2656,10 @@ func CommandFromWire(d *canonical.Decoder) Command {
 	case 21:
 		v := new(AdvanceRestore)
 		AdvanceRestoreFromWire(d, v)
+		return v
+	case 22:
+		v := new(FinishRewind)
+		FinishRewindFromWire(d, v)
 		return v
 	}
 	return nil

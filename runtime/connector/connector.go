@@ -144,6 +144,8 @@ type SourceConfig struct {
 	Holding Holding
 	// Ownership is nil where no other node can take the ingestor over.
 	Ownership Ownership
+	// Rewind is nil unless a restore has asked a Grouped source to go back.
+	Rewind Rewind
 }
 
 // Ownership is the claim of a node to an ingestor. After a failover two nodes may run it for a while.

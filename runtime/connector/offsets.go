@@ -34,6 +34,18 @@ type Partitioned interface {
 // Grouped is a source whose offsets its system keeps.
 type Grouped interface {
 	Source
-	// GroupOffsets returns the first offset that is not done, of each partition that it reads and knows that of.
-	GroupOffsets() map[int32]int64
+	// GroupOffsets returns the first offset that is not done, of each partition that it knows; -1 where it cannot tell.
+	// The ID of the topic is nil when it has none.
+	GroupOffsets() (topicID []byte, offsets map[int32]int64)
+}
+
+// Rewind takes a consumer group back to where a restored state stands. A source commits the offsets of the partitions that
+// are due, calls Finish, and only then reads them. So a crash repeats the rewind only while nothing has been read.
+type Rewind interface {
+	// Due reports whether a partition has yet to go back. It does not wait, and may be out of date until Load has returned.
+	Due(partition int32) bool
+	// Load learns what earlier owners have finished, and returns the offsets of the archive.
+	Load(ctx context.Context) (*checkpoint.Offsets, error)
+	// Finish returns when no owner will take these partitions back again. of is the number of all partitions of the log.
+	Finish(ctx context.Context, partitions []int32, of int) error
 }

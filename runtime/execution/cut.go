@@ -2,8 +2,13 @@ package execution
 
 import (
 	"context"
+	"sync"
+	"time"
 
 	"nervix/generated/message"
+	"nervix/runtime/clock"
+	"nervix/runtime/node"
+	"nervix/runtime/pause"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -22,10 +27,60 @@ func (h *Host) Cut(ctx context.Context, domain string, places []nodestate.Place)
 			ingestor.Cut(report)
 		}
 		for _, step := range s.current.steps {
+			if step.emitter != nil {
+				unsent, err := step.emitter.Unsent(ctx)
+				if err != nil {
+					return err
+				}
+				report.Unsent += uint64(unsent)
+			}
 			for _, wait := range step.task.StateWaits() {
 				report.Waiting += uint64(wait.Rows())
 			}
 		}
 		return nil
 	})
+}
+
+const (
+	// stuckLook lies between two looks at an emitter during the drain of a cut.
+	stuckLook = 50 * time.Millisecond
+	// stuckPatience is how long that drain waits for a sink that neither confirms nor fails. It is not shorter, because
+	// the request that is broken off may arrive twice.
+	stuckPatience = 10 * time.Second
+)
+
+// pauseForCut is pauseAll, in which the emitters that are stuck set their rows aside. The shares of those rows stay open,
+// so each is still among the stored results of a step, or lies behind the offsets of its source.
+func (d *Domain) pauseForCut(ctx context.Context, barrier pause.Barrier) (resume func(), err error) {
+	var emitters []*node.Emitter
+	var watchers sync.WaitGroup
+	draining, drained := context.WithCancel(ctx)
+	for _, step := range d.steps {
+		if step.emitter != nil {
+			emitters = append(emitters, step.emitter)
+			watchers.Go(func() { divertOnceStuck(draining, step.emitter) })
+		}
+	}
+	proceed, err := d.pauseAll(ctx, barrier)
+	drained()
+	watchers.Wait()
+	return func() {
+		for _, emitter := range emitters {
+			emitter.Divert(false)
+		}
+		proceed()
+	}, err
+}
+
+func divertOnceStuck(ctx context.Context, emitter *node.Emitter) {
+	moves, since := emitter.Moves(), time.Now()
+	for clock.Sleep(ctx, stuckLook) {
+		if now := emitter.Moves(); now != moves || emitter.Idle() {
+			moves, since = now, time.Now()
+		} else if link := emitter.Readiness(); emitter.Unattended() || link != nil && link.Err != nil || time.Since(since) >= stuckPatience {
+			emitter.Divert(true)
+			return
+		}
+	}
 }

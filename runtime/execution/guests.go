@@ -27,7 +27,7 @@ func (d *Domain) tryReset(ctx context.Context, scope pause.Scope) error {
 	for _, found := range d.Snapshot().running(revision.Identity{Kind: revision.NodeKindWasmProcessor, Name: scope.Reset}) {
 		err := found.task.TryReset(ctx, scope.Branch, until)
 		if err != nil && ctx.Err() != nil {
-			err = d.late(false, ctx.Err())
+			err = d.late(scope, ctx.Err())
 		}
 		if err != nil {
 			return (&failure.ResetRefused{Processor: scope.Reset}).WithCause(err)

@@ -83,6 +83,8 @@ type Config struct {
 	Peers *Peers
 	// Ownership returns the claim of this node to an ingestor. Default: no other node could have one.
 	Ownership func(domain, ingestor string) connector.Ownership
+	// Rewind returns what a restore asks of the consumer group of an ingestor; nil for nothing. Default: no restore does.
+	Rewind func(domain, ingestor string) connector.Rewind
 	// Stale returns what keeps the records of a domain waiting while others may run it without this node; nil for nothing.
 	// It is called for each group of records. Default: nothing does.
 	Stale func(domain string) *connector.Held

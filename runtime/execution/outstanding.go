@@ -7,6 +7,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/node"
+	"nervix/runtime/pause"
 )
 
 // outstanding is what a drain has not brought to its end, by kind of work.
@@ -71,18 +72,22 @@ func (o *outstanding) rows() int { return o.ingestors + o.generators + o.process
 func (o *outstanding) items() int { return o.relayBuffers + o.rows() + o.acknowledgement }
 
 // late tells what had not drained when the time of a pause was over.
-func (d *Domain) late(whole bool, cause error) error {
+func (d *Domain) late(scope pause.Scope, cause error) error {
 	o := d.outstanding()
-	if !whole {
+	if !scope.Whole {
 		detail := fmt.Sprintf("relay_buffers=%d, node_work_items=%d%s", o.relayBuffers, o.rows(), o.publishing.String())
 		advice := d.advice("if a sink is down for good, replace it with ALTER EMITTER ... FORCE; force all emitters that are stuck in one transaction")
 		return (&failure.EntityDrainTimeout{Domain: d.revision.Domain, Detail: detail, Advice: advice}).WithCause(cause)
 	}
 	detail := fmt.Sprintf("ingestors=%d, generators=%d, acknowledgements=%d, emitter_buffers=%d, relay_buffers=%d, node_work_items=%d",
 		o.ingestors, o.generators, o.acknowledgement, o.emitterBuffers, o.relayBuffers, o.processors)
+	advice := "if a sink is down for good, first replace it with ALTER EMITTER ... FORCE"
+	if scope.Purpose == pause.Cut {
+		advice = "give the backup a longer TIMEOUT, or take it WITHOUT PAUSE"
+	}
 	return (&failure.DrainTimeout{
 		Domain: d.revision.Domain, Node: d.config.Node, Outstanding: uint64(o.items()), Detail: detail,
-		Emitters: o.publishing.String(), Advice: d.advice("if a sink is down for good, first replace it with ALTER EMITTER ... FORCE"),
+		Emitters: o.publishing.String(), Advice: d.advice(advice),
 	}).WithCause(cause)
 }
 

@@ -71,12 +71,14 @@ func (h *Host) pause(ctx context.Context, barrier pause.Barrier, d *Domain, scop
 	case len(scope.Forced) > 0:
 		// Acknowledgements end with their execution, and a rebuild may change the schema of the rows.
 		return nil, &failure.ForceWithDomainPause{Domain: scope.Domain, Emitter: scope.Forced[0]}
+	case scope.Purpose == pause.Cut:
+		resume, err = d.pauseForCut(drain, barrier)
 	default:
 		resume, err = d.pauseAll(drain, barrier)
 	}
 	if err != nil {
 		resume()
-		return nil, d.late(scope.Whole, err)
+		return nil, d.late(scope, err)
 	}
 	return resume, nil
 }

@@ -45,6 +45,23 @@ func (e *Emitter) Divert(on bool) {
 	e.wakeUp()
 }
 
+// Unsent returns how many of the rows that a diverted emitter has set aside no source or state would deliver again.
+func (e *Emitter) Unsent(ctx context.Context) (int, error) {
+	d, rows := &e.work.diversion, 0
+	if !d.on.Load() {
+		return 0, nil
+	}
+	err := e.Call(ctx, func(context.Context) {
+		for _, each := range d.aside {
+			rows += each.batch.Acks.Unawaited(each.batch.Rows)
+		}
+	})
+	if err != nil {
+		return 0, err
+	}
+	return rows, nil
+}
+
 // HandOver moves the rows of a diverted and halted emitter to successors that have not started, with their
 // acknowledgements. Rows of relays that none of them reads fail.
 func (e *Emitter) HandOver(successors []*Task) pause.Handover {

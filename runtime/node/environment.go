@@ -65,6 +65,8 @@ type Environment struct {
 	Sessions *connector.Sessions
 	// Ownership returns the claim of this node to an ingestor; it and its result may be nil.
 	Ownership func(domain, ingestor string) connector.Ownership
+	// Rewind returns what a restore asks of the consumer group of an ingestor; it and its result may be nil.
+	Rewind func(domain, ingestor string) connector.Rewind
 	// Stale returns what keeps records out of the ingestors, beside their own holds; it and its result may be nil.
 	Stale func(domain string) *connector.Held
 }

@@ -88,8 +88,9 @@ func (n *Ingestor) Cut(report *message.CutReport) {
 		report.Dropped, report.Rejected = report.Dropped+held.Dropped.Load(), report.Rejected+held.Rejected.Load()
 	}
 	if source, is := n.work.source.(connector.Grouped); is {
-		for partition, next := range source.GroupOffsets() {
-			report.Offsets = append(report.Offsets, message.GroupOffset{Ingestor: n.identity.Name, Partition: partition, Next: next})
+		topicID, offsets := source.GroupOffsets()
+		for partition, next := range offsets {
+			report.Offsets = append(report.Offsets, message.GroupOffset{Ingestor: n.identity.Name, Partition: partition, Next: next, TopicID: topicID})
 		}
 	}
 }

@@ -64,6 +64,9 @@ func makeSource(ctx context.Context, env *Environment, task *Task, plan *revisio
 	if env.Ownership != nil {
 		config.Ownership = env.Ownership(config.Domain, task.unit.Name)
 	}
+	if env.Rewind != nil {
+		config.Rewind = env.Rewind(config.Domain, task.unit.Name)
+	}
 	use := driver.UseSource(plan.Source)
 	var err error
 	config.Framing = connector.FramingOf(&env.Revision.Codecs[plan.Codec])

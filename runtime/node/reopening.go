@@ -155,13 +155,13 @@ func (s *reopeningSource) Assignment() *connector.Assignment {
 }
 
 // GroupOffsets are those of the opened source.
-func (s *reopeningSource) GroupOffsets() map[int32]int64 {
+func (s *reopeningSource) GroupOffsets() (topicID []byte, offsets map[int32]int64) {
 	if opened := s.opened.Load(); opened != nil {
 		if grouped, is := (*opened).(connector.Grouped); is {
 			return grouped.GroupOffsets()
 		}
 	}
-	return nil
+	return nil, nil
 }
 
 // watchedAdmission notes whether its source fails.

@@ -32,6 +32,8 @@ const (
 	Alteration Purpose = iota
 	// Handoff pauses for a change that gives steps another owner. No source drops or refuses a record because of it.
 	Handoff
+	// Cut pauses a whole domain for a backup. An emitter that is stuck keeps its rows, and does not hold the drain up.
+	Cut
 )
 
 // Scope is what a pause engages. Its lists are sets: order and repetition mean nothing.

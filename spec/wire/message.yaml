@@ -359,6 +359,7 @@ structs:
       - {name: Limit, type: i64, doc: Nanoseconds that the pause may last; 0 for the time of an alteration.}
       - {name: Reset, type: string, doc: The WASM processor that must start fresh guests before its reset; empty for none.}
       - {name: Branch, type: bytes, doc: As in record.Reset.}
+      - {name: Cut, type: bool, doc: "It is for a backup, and waits for no emitter that is stuck."}
   - name: Order
     doc: A request of the leader. Its repetitions ask how far the node has come.
     fields:
@@ -709,12 +710,14 @@ structs:
       - {name: Rejected, type: u64, doc: The requests that it has rejected.}
       - {name: Offsets, type: "[]GroupOffset", doc: Where the consumer groups of the node stand.}
       - {name: Waiting, type: u64, doc: The rows in REQUIRED WAIT.}
+      - {name: Unsent, type: u64, doc: "The rows that stuck emitters hold, and that no source or state delivers again."}
   - name: GroupOffset
     doc: Where a consumer group stands in one partition.
     fields:
       - {name: Ingestor, type: string, doc: The ingestor that reads it.}
       - {name: Partition, type: i32, doc: Its number.}
-      - {name: Next, type: i64, doc: Offset of the first record that is not done.}
+      - {name: Next, type: i64, doc: Offset of the first record that is not done; -1 when the ingestor does not know it.}
+      - {name: TopicID, type: bytes, doc: Tells the topic from another one of the same name; empty when it is not known.}
   - name: CutQuestion
     doc: Asks for a piece of a pinned state.
     fields:

@@ -98,6 +98,35 @@ structs:
       - {name: Born, type: u64, doc: "Cluster revision that created it, which tells it from a dropped namesake; 0 for a domain of release 1."}
       - {name: Restoring, type: string, doc: Reference of the RESTORE that has yet to complete it; empty for none.}
       - {name: Resumes, type: u64, doc: "How many of the latest STARTs in a row were START RESUME. Materialized rows count for StartVersion less this."}
+      - {name: Rewinds, type: "[]Rewind", doc: The consumer groups that have yet to go back to where its restored state stands.}
+  - name: GroupReader
+    doc: A consumer group in one topic. Several ingestors may share it.
+    fields:
+      - {name: Client, type: string, doc: The client that names its brokers.}
+      - {name: Group, type: string, doc: The group.}
+      - {name: Topic, type: string, doc: The topic.}
+  - name: Rewind
+    doc: Where a consumer group stood at the cut of a backup. Each partition goes back there once, before it is read.
+    fields:
+      - {name: Reader, type: GroupReader, doc: The group.}
+      - {name: TopicID, type: bytes, doc: Tells the topic from another one of the same name; empty when it is not known.}
+      - {name: Offsets, type: "[]RewindOffset", doc: Ascending. A partition without one goes back to its oldest record.}
+      - {name: Done, type: "[]i32", doc: "The partitions that stay where the group has them, ascending."}
+  - name: RewindOffset
+    doc: The position in one partition.
+    fields:
+      - {name: Partition, type: i32, doc: Its number.}
+      - {name: Next, type: i64, doc: Offset of the first record that was not done.}
+  - name: FinishRewind
+    doc: Records that the broker has the offsets of a Rewind in some partitions.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Born, type: u64, doc: That of the domain.}
+      - {name: Ingestor, type: string, doc: The ingestor that has committed them.}
+      - {name: Node, type: string, doc: Its primary.}
+      - {name: Reader, type: GroupReader, doc: The group.}
+      - {name: Partitions, type: "[]i32", doc: The partitions.}
+      - {name: Of, type: u32, doc: The number of all partitions of the topic. The Rewind ends with the last of them.}
   - name: Resource
     doc: A declared resource with the versions that were uploaded.
     fields:
@@ -546,6 +575,13 @@ structs:
       - {name: Created, type: u32, doc: Users that it has created.}
       - {name: Skipped, type: u32, doc: Users that it has left as they were.}
       - {name: Replaced, type: u32, doc: Users that it has replaced.}
+      - {name: Grants, type: "[]AwaitedGrant", doc: Those of its users on domains that it has not created yet.}
+  - name: AwaitedGrant
+    doc: A grant that comes with the creation of its domain.
+    fields:
+      - {name: User, type: string, doc: The user.}
+      - {name: Revision, type: u64, doc: "That of the user, which tells it from a later namesake."}
+      - {name: Grant, type: statement.Grant, doc: The grant.}
   - name: AdvanceRestore
     doc: Applies a step of a RESTORE, or a part of one, and records that in its execution.
     fields:
@@ -558,6 +594,7 @@ structs:
       - {name: Base, type: u64, doc: User revision that it was decided against.}
       - {name: Users, type: "[]User", doc: Those that are created or replaced. Revision 0 stands for that of this change.}
       - {name: Skipped, type: u32, doc: The number of the others.}
+      - {name: GrantsWait, type: bool, doc: A grant on a domain waits for the step that creates it.}
   - name: DomainImport
     doc: Creates a stopped domain that only its RESTORE may change.
     fields:
@@ -584,6 +621,7 @@ structs:
       - {name: Clock, type: "?DomainClock", doc: That of a paced domain which runs.}
       - {name: Base, type: u64, doc: Revision of the domain that Nodes were planned against.}
       - {name: Nodes, type: "[]ScheduledNode", doc: The complete placement that follows.}
+      - {name: Rewinds, type: "[]Rewind", doc: Those of the domain.}
   - name: HolderRemoval
     doc: The effect of DROP NODE for a name that is no member and still holds state.
     fields:
@@ -597,4 +635,4 @@ unions:
     variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange, DomainRemoval, ResourceRemoval, Cordoning, Relocation, HolderRemoval]
   - name: Command
     doc: What the state machine applies.
-    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover, Reassignment, RaiseRelease, BeginReign, SetHolders, AdvanceRestore]
+    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover, Reassignment, RaiseRelease, BeginReign, SetHolders, AdvanceRestore, FinishRewind]

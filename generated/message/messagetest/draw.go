@@ -828,6 +828,7 @@ func DrawPause(t *rapid.T, depth int) *message.Pause {
 		Limit:   rapid.Int64().Draw(t, "Limit"),
 		Reset:   canonicaltest.Text().Draw(t, "Reset"),
 		Branch:  rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Branch"),
+		Cut:     rapid.Bool().Draw(t, "Cut"),
 	}
 }
 
@@ -1718,6 +1719,7 @@ func DrawCutReport(t *rapid.T, depth int) *message.CutReport {
 			return *DrawGroupOffset(t, depth-1)
 		}),
 		Waiting: rapid.Uint64().Draw(t, "Waiting"),
+		Unsent:  rapid.Uint64().Draw(t, "Unsent"),
 	}
 }
 
@@ -1734,6 +1736,7 @@ func DrawGroupOffset(t *rapid.T, _ int) *message.GroupOffset {
 		Ingestor:  canonicaltest.Text().Draw(t, "Ingestor"),
 		Partition: rapid.Int32().Draw(t, "Partition"),
 		Next:      rapid.Int64().Draw(t, "Next"),
+		TopicID:   rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "TopicID"),
 	}
 }
 

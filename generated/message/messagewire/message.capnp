@@ -586,6 +586,8 @@ struct Pause {
   # The WASM processor that must start fresh guests before its reset; empty for none.
   branch @8 :Data;
   # As in record.Reset.
+  cut @9 :Bool;
+  # It is for a backup, and waits for no emitter that is stuck.
 }
 
 struct Order {
@@ -1194,6 +1196,8 @@ struct CutReport {
   # Where the consumer groups of the node stand.
   waiting @4 :UInt64;
   # The rows in REQUIRED WAIT.
+  unsent @5 :UInt64;
+  # The rows that stuck emitters hold, and that no source or state delivers again.
 }
 
 struct GroupOffset {
@@ -1203,7 +1207,9 @@ struct GroupOffset {
   partition @1 :Int32;
   # Its number.
   next @2 :Int64;
-  # Offset of the first record that is not done.
+  # Offset of the first record that is not done; -1 when the ingestor does not know it.
+  topicId @3 :Data;
+  # Tells the topic from another one of the same name; empty when it is not known.
 }
 
 struct CutQuestion {

@@ -165,6 +165,83 @@ func DrawDomain(t *rapid.T, depth int) *record.Domain {
 		Born:      rapid.Uint64().Draw(t, "Born"),
 		Restoring: canonicaltest.Text().Draw(t, "Restoring"),
 		Resumes:   rapid.Uint64().Draw(t, "Resumes"),
+		Rewinds: canonicaltest.List(t, "Rewinds", 0, max(0, min(3, depth)), func() record.Rewind {
+			return *DrawRewind(t, depth-1)
+		}),
+	}
+}
+
+// GroupReader draws values of any shape.
+func GroupReader() *rapid.Generator[*record.GroupReader] {
+	return rapid.Custom(func(t *rapid.T) *record.GroupReader {
+		return DrawGroupReader(t, canonicaltest.Depth)
+	})
+}
+
+// DrawGroupReader draws a value that nests freely for depth levels.
+func DrawGroupReader(t *rapid.T, _ int) *record.GroupReader {
+	return &record.GroupReader{
+		Client: canonicaltest.Text().Draw(t, "Client"),
+		Group:  canonicaltest.Text().Draw(t, "Group"),
+		Topic:  canonicaltest.Text().Draw(t, "Topic"),
+	}
+}
+
+// Rewind draws values of any shape.
+func Rewind() *rapid.Generator[*record.Rewind] {
+	return rapid.Custom(func(t *rapid.T) *record.Rewind {
+		return DrawRewind(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRewind draws a value that nests freely for depth levels.
+func DrawRewind(t *rapid.T, depth int) *record.Rewind {
+	return &record.Rewind{
+		Reader:  *DrawGroupReader(t, depth-1),
+		TopicID: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "TopicID"),
+		Offsets: canonicaltest.List(t, "Offsets", 0, max(0, min(3, depth)), func() record.RewindOffset {
+			return *DrawRewindOffset(t, depth-1)
+		}),
+		Done: canonicaltest.List(t, "Done", 0, 3, func() int32 {
+			return rapid.Int32().Draw(t, "Done")
+		}),
+	}
+}
+
+// RewindOffset draws values of any shape.
+func RewindOffset() *rapid.Generator[*record.RewindOffset] {
+	return rapid.Custom(func(t *rapid.T) *record.RewindOffset {
+		return DrawRewindOffset(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRewindOffset draws a value that nests freely for depth levels.
+func DrawRewindOffset(t *rapid.T, _ int) *record.RewindOffset {
+	return &record.RewindOffset{
+		Partition: rapid.Int32().Draw(t, "Partition"),
+		Next:      rapid.Int64().Draw(t, "Next"),
+	}
+}
+
+// FinishRewind draws values of any shape.
+func FinishRewind() *rapid.Generator[*record.FinishRewind] {
+	return rapid.Custom(func(t *rapid.T) *record.FinishRewind {
+		return DrawFinishRewind(t, canonicaltest.Depth)
+	})
+}
+
+// DrawFinishRewind draws a value that nests freely for depth levels.
+func DrawFinishRewind(t *rapid.T, depth int) *record.FinishRewind {
+	return &record.FinishRewind{
+		Domain:   canonicaltest.Text().Draw(t, "Domain"),
+		Born:     rapid.Uint64().Draw(t, "Born"),
+		Ingestor: canonicaltest.Text().Draw(t, "Ingestor"),
+		Node:     canonicaltest.Text().Draw(t, "Node"),
+		Reader:   *DrawGroupReader(t, depth-1),
+		Partitions: canonicaltest.List(t, "Partitions", 0, 3, func() int32 {
+			return rapid.Int32().Draw(t, "Partitions")
+		}),
+		Of: rapid.Uint32().Draw(t, "Of"),
 	}
 }
 
@@ -1322,7 +1399,7 @@ func Restoration() *rapid.Generator[*record.Restoration] {
 }
 
 // DrawRestoration draws a value that nests freely for depth levels.
-func DrawRestoration(t *rapid.T, _ int) *record.Restoration {
+func DrawRestoration(t *rapid.T, depth int) *record.Restoration {
 	return &record.Restoration{
 		Size:     rapid.Uint64().Draw(t, "Size"),
 		BLAKE3:   rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "BLAKE3"),
@@ -1331,6 +1408,25 @@ func DrawRestoration(t *rapid.T, _ int) *record.Restoration {
 		Created:  rapid.Uint32().Draw(t, "Created"),
 		Skipped:  rapid.Uint32().Draw(t, "Skipped"),
 		Replaced: rapid.Uint32().Draw(t, "Replaced"),
+		Grants: canonicaltest.List(t, "Grants", 0, max(0, min(3, depth)), func() record.AwaitedGrant {
+			return *DrawAwaitedGrant(t, depth-1)
+		}),
+	}
+}
+
+// AwaitedGrant draws values of any shape.
+func AwaitedGrant() *rapid.Generator[*record.AwaitedGrant] {
+	return rapid.Custom(func(t *rapid.T) *record.AwaitedGrant {
+		return DrawAwaitedGrant(t, canonicaltest.Depth)
+	})
+}
+
+// DrawAwaitedGrant draws a value that nests freely for depth levels.
+func DrawAwaitedGrant(t *rapid.T, depth int) *record.AwaitedGrant {
+	return &record.AwaitedGrant{
+		User:     canonicaltest.Text().Draw(t, "User"),
+		Revision: rapid.Uint64().Draw(t, "Revision"),
+		Grant:    *statementtest.DrawGrant(t, depth-1),
 	}
 }
 
@@ -1364,7 +1460,8 @@ func DrawUserImport(t *rapid.T, depth int) *record.UserImport {
 		Users: canonicaltest.List(t, "Users", 0, max(0, min(3, depth)), func() record.User {
 			return *DrawUser(t, depth-1)
 		}),
-		Skipped: rapid.Uint32().Draw(t, "Skipped"),
+		Skipped:    rapid.Uint32().Draw(t, "Skipped"),
+		GrantsWait: rapid.Bool().Draw(t, "GrantsWait"),
 	}
 }
 
@@ -1448,6 +1545,9 @@ func DrawDomainCompletion(t *rapid.T, depth int) *record.DomainCompletion {
 		Base: rapid.Uint64().Draw(t, "Base"),
 		Nodes: canonicaltest.List(t, "Nodes", 0, max(0, min(3, depth)), func() record.ScheduledNode {
 			return *DrawScheduledNode(t, depth-1)
+		}),
+		Rewinds: canonicaltest.List(t, "Rewinds", 0, max(0, min(3, depth)), func() record.Rewind {
+			return *DrawRewind(t, depth-1)
 		}),
 	}
 }
@@ -1661,7 +1761,7 @@ func Command() *rapid.Generator[record.Command] {
 
 // DrawCommand draws a value that nests freely for depth levels.
 func DrawCommand(t *rapid.T, depth int) record.Command {
-	variants := 21
+	variants := 22
 	if depth <= 0 {
 		variants = 6
 	}
@@ -1705,6 +1805,8 @@ func DrawCommand(t *rapid.T, depth int) record.Command {
 	case 18:
 		return DrawAdvanceRestore(t, depth-1)
 	case 19:
+		return DrawFinishRewind(t, depth-1)
+	case 20:
 		return DrawAppend(t, depth-1)
 	default:
 		return DrawFreeze(t, depth-1)

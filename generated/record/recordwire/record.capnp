@@ -179,6 +179,57 @@ struct Domain {
   resumes @12 :UInt64;
   # How many of the latest STARTs in a row were START RESUME. Materialized rows count for
   # StartVersion less this.
+  rewinds @13 :List(Rewind);
+  # The consumer groups that have yet to go back to where its restored state stands.
+}
+
+struct GroupReader {
+  # A consumer group in one topic. Several ingestors may share it.
+  client @0 :Text;
+  # The client that names its brokers.
+  group @1 :Text;
+  # The group.
+  topic @2 :Text;
+  # The topic.
+}
+
+struct Rewind {
+  # Where a consumer group stood at the cut of a backup. Each partition goes back there once,
+  # before it is read.
+  reader @0 :GroupReader;
+  # The group.
+  topicId @1 :Data;
+  # Tells the topic from another one of the same name; empty when it is not known.
+  offsets @2 :List(RewindOffset);
+  # Ascending. A partition without one goes back to its oldest record.
+  done @3 :List(Int32);
+  # The partitions that stay where the group has them, ascending.
+}
+
+struct RewindOffset {
+  # The position in one partition.
+  partition @0 :Int32;
+  # Its number.
+  next @1 :Int64;
+  # Offset of the first record that was not done.
+}
+
+struct FinishRewind {
+  # Records that the broker has the offsets of a Rewind in some partitions.
+  domain @0 :Text;
+  # The domain.
+  born @1 :UInt64;
+  # That of the domain.
+  ingestor @2 :Text;
+  # The ingestor that has committed them.
+  node @3 :Text;
+  # Its primary.
+  reader @4 :GroupReader;
+  # The group.
+  partitions @5 :List(Int32);
+  # The partitions.
+  of @6 :UInt32;
+  # The number of all partitions of the topic. The Rewind ends with the last of them.
 }
 
 struct Resource {
@@ -979,6 +1030,18 @@ struct Restoration {
   # Users that it has left as they were.
   replaced @6 :UInt32;
   # Users that it has replaced.
+  grants @7 :List(AwaitedGrant);
+  # Those of its users on domains that it has not created yet.
+}
+
+struct AwaitedGrant {
+  # A grant that comes with the creation of its domain.
+  user @0 :Text;
+  # The user.
+  revision @1 :UInt64;
+  # That of the user, which tells it from a later namesake.
+  grant @2 :Statement.Grant;
+  # The grant.
 }
 
 struct AdvanceRestore {
@@ -999,6 +1062,8 @@ struct UserImport {
   # Those that are created or replaced. Revision 0 stands for that of this change.
   skipped @2 :UInt32;
   # The number of the others.
+  grantsWait @3 :Bool;
+  # A grant on a domain waits for the step that creates it.
 }
 
 struct DomainImport {
@@ -1043,6 +1108,8 @@ struct DomainCompletion {
   # Revision of the domain that Nodes were planned against.
   nodes @5 :List(ScheduledNode);
   # The complete placement that follows.
+  rewinds @6 :List(Rewind);
+  # Those of the domain.
 }
 
 struct HolderRemoval {
@@ -1194,5 +1261,6 @@ struct Command {
     beginReign @19 :BeginReign;
     setHolders @20 :SetHolders;
     advanceRestore @21 :AdvanceRestore;
+    finishRewind @22 :FinishRewind;
   }
 }

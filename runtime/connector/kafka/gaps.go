@@ -92,3 +92,9 @@ func (g *gaps) forgotten(partition int32, end int64) {
 	g.notices.Gap(0, fmt.Sprintf("the group has no offset in topic '%s' partition %d; reading goes on at its end, offset %d, and records may be missing",
 		g.topic, partition, end))
 }
+
+// unarchived reports a partition that had nothing read at the cut of a backup, and has lost its first records.
+func (g *gaps) unarchived(partition int32, start int64) {
+	g.notices.Gap(0, fmt.Sprintf("the archive has no offset in topic '%s' partition %d; reading goes on at its oldest record, offset %d, and records may be missing",
+		g.topic, partition, start))
+}

@@ -101,6 +101,7 @@ func (g *groupMember) awaitTopic(ctx context.Context, watch *watch, created bool
 			if s.known.readAnother(g.topic) {
 				s.partitions.replace(g.topic)
 			}
+			s.partitions.meet(g.topic, g.ends)
 			s.Report(nil, 0)
 			s.MarkReady()
 			return nil
@@ -127,6 +128,9 @@ func (s *source) ends(ctx context.Context, client *kgo.Client) (map[int32]int64,
 func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]kgo.Offset) (map[string]map[int32]kgo.Offset, error) {
 	<-g.made
 	s, offsets := g.source, assigned[g.source.plan.Topic]
+	if err := g.goBack(ctx, offsets); err != nil {
+		return nil, err
+	}
 	starts, resumes := g.bounds(ctx, offsets)
 	var before []*kgo.Record
 	var unknown []int32
@@ -155,7 +159,11 @@ func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]
 		}
 		if at != committed {
 			offsets[partition] = kgo.NewOffset().At(at)
-			before = append(before, &kgo.Record{Topic: s.plan.Topic, Partition: partition, Offset: at - 1, LeaderEpoch: -1})
+			before = append(before, s.recordBefore(partition, at))
+		}
+		// The client library begins at the oldest record, and a backup must know that before one has come.
+		if start, listed := starts[partition]; at < 0 && listed {
+			at = start
 		}
 		s.partitions.begin(partition, at)
 	}
@@ -170,6 +178,11 @@ func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]
 	s.known.remember(g.topic)
 	g.recovered()
 	return assigned, nil
+}
+
+// recordBefore returns what must be committed for a group to go on at an offset.
+func (s *source) recordBefore(partition int32, offset int64) *kgo.Record {
+	return &kgo.Record{Topic: s.plan.Topic, Partition: partition, Offset: offset - 1, LeaderEpoch: -1}
 }
 
 // bounds returns the starts of the partitions, and their ends if a deleted offset is to skip there. Without an answer

@@ -3,6 +3,7 @@ package kafka
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -31,6 +32,7 @@ type partitions struct {
 
 	mu        sync.Mutex
 	list      map[int32]*partition
+	topicID   []byte   // of the topic that a group reads; nil for a broker that gives none
 	successor [16]byte // the ID of the last topic that was reported to have replaced another
 	// elsewhere holds the first committed offset that was seen, since the last rebalance, of partitions without an owner here.
 	elsewhere map[int32]int64
@@ -71,6 +73,18 @@ func (p *partitions) at(number int32) *partition {
 		p.list[number] = &partition{}
 	}
 	return p.list[number]
+}
+
+// meet notes the topic of a group with the partitions that it has.
+func (p *partitions) meet(topic kadm.TopicID, ends map[int32]int64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if topic != (kadm.TopicID{}) {
+		p.topicID = topic[:]
+	}
+	for number := range ends {
+		p.at(number)
+	}
 }
 
 func (p *partitions) assign(to *member, numbers []int32) {
@@ -245,10 +259,14 @@ func (s *source) behind(ctx context.Context, client *kgo.Client) (numbers []int3
 	starts, _ := s.listed(kadm.NewClient(client).ListStartOffsets(limit, s.plan.Topic)) // without them, more seems left
 	var committed map[int32]int64
 	if !owned && s.plan.ConsumerGroup != nil {
+		// Where a group has yet to go back, its offset would let windows close before their rows come again.
+		due := s.due(maps.Keys(ends))
 		if fetched, err := kadm.NewClient(client).FetchOffsets(limit, *s.plan.ConsumerGroup); err == nil && fetched.Ok() {
 			committed = map[int32]int64{}
 			for number, offset := range fetched[s.plan.Topic] {
-				committed[number] = offset.At
+				if !slices.Contains(due, number) {
+					committed[number] = offset.At
+				}
 			}
 		}
 	}

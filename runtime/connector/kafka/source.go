@@ -40,6 +40,7 @@ type source struct {
 	partitions *partitions
 	known      *knownReader
 	ownership  connector.Ownership // nil where the members are dynamic
+	rewind     connector.Rewind    // nil unless a restore has asked for one
 
 	// These belong to sources whose domain owns the offsets.
 	offsets    connector.OffsetStore
@@ -63,6 +64,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		Status:  connector.NewStatus(config.Ingestor),
 		options: options, plan: plan, delivery: config.Delivery, headers: config.Headers, holding: config.Holding,
 		offsets: config.Offsets, origin: config.Origin, clock: config.Clock, ingestor: config.Ingestor, ownership: config.Ownership,
+		rewind: config.Rewind,
 	}
 	s.reset, s.skips = resetOf(config.Client)
 	s.skips = s.skips && s.reset == resetEnd
@@ -136,15 +138,16 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 // Assignment tells which consumer has which partitions, where the domain owns the offsets.
 func (s *source) Assignment() *connector.Assignment { return s.assignment.Load() }
 
-// GroupOffsets implements connector.Grouped.
-func (s *source) GroupOffsets() map[int32]int64 {
+// GroupOffsets implements connector.Grouped. A partition counts also while it has no owner, as in a rebalance or without a broker.
+func (s *source) GroupOffsets() (topicID []byte, offsets map[int32]int64) {
 	s.partitions.mu.Lock()
 	defer s.partitions.mu.Unlock()
-	offsets := map[int32]int64{}
+	offsets = map[int32]int64{}
 	for number, at := range s.partitions.list {
-		if at.owner != nil && at.continues {
+		offsets[number] = -1
+		if at.continues {
 			offsets[number] = at.settled
 		}
 	}
-	return offsets
+	return s.partitions.topicID, offsets
 }

@@ -270,7 +270,7 @@ operations:
     limit_kib: 8192
     records: [Departure, DepartureStatus]
   - name: state_reign
-    doc: Asks the leader to propose a record.BeginReign or record.SetHolders of the caller, and is answered once that is applied.
+    doc: Asks the leader to propose a record.BeginReign, record.SetHolders or record.FinishRewind of the caller, and is answered once that is applied.
     form: request
     quota: commands
     deadline: 2s

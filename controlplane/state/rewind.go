@@ -1,0 +1,49 @@
+package state
+
+import (
+	"slices"
+
+	"nervix/controlplane/scheduler"
+	"nervix/generated/model"
+	"nervix/generated/record"
+)
+
+// ReaderOf returns the consumer group of an ingestor. It reports false for a model without one.
+func ReaderOf(m model.Model) (record.GroupReader, bool) {
+	if ingestor, is := m.(*model.Ingestor); is {
+		if source, is := ingestor.Source.(*model.KafkaSource); is && source.ConsumerGroup != nil {
+			return record.GroupReader{Client: source.Client, Group: *source.ConsumerGroup, Topic: source.Topic}, true
+		}
+	}
+	return record.GroupReader{}, false
+}
+
+// RewindOf finds the rewind of a consumer group; nil when it has none.
+func RewindOf(rewinds []record.Rewind, reader record.GroupReader) *record.Rewind {
+	for i := range rewinds {
+		if rewinds[i].Reader == reader {
+			return &rewinds[i]
+		}
+	}
+	return nil
+}
+
+// finishRewind changes no revision, since no plan depends on it. It is stale from a former owner: the present one may
+// have fetched the offsets of the group before that has committed its own.
+func (w *work) finishRewind(c *record.FinishRewind) (Answer, error) {
+	d, exists := w.domains.Get(c.Domain)
+	if !exists || d.Record.Born != c.Born {
+		return Answer{Stale: true}, nil
+	}
+	entry := scheduler.Find(d.Schedule, model.Key{Kind: model.KindIngestor, Name: c.Ingestor})
+	next := d.Record.Clone()
+	rewind := RewindOf(next.Rewinds, c.Reader)
+	if entry == nil || entry.Primary != c.Node || rewind == nil {
+		return Answer{Stale: true}, nil
+	}
+	rewind.Done = slices.Compact(slices.Sorted(slices.Values(slices.Concat(rewind.Done, c.Partitions))))
+	if below, _ := slices.BinarySearch(rewind.Done, int32(c.Of)); below == int(c.Of) {
+		next.Rewinds = slices.DeleteFunc(next.Rewinds, func(r record.Rewind) bool { return r.Reader == c.Reader })
+	}
+	return Answer{}, w.putDomain(next, d.Schedule.Models)
+}
