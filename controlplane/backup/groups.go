@@ -87,7 +87,7 @@ func (p *Plan) obstacle(d *domainPlan, rewind record.Rewind) string {
 	case rewind.Offsets == nil:
 		return "the archive has no offsets of it"
 	case !d.resumes:
-		return "only RESUME does that"
+		return "the restore does not resume the domain"
 	case !p.view().Raised():
 		return "the upgrade of this cluster is not finished"
 	}

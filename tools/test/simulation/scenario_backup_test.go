@@ -213,7 +213,7 @@ func TestOnlyAResumedOriginalTakesItsGroupBack(t *testing.T) {
 		c.awaitCommitted(2)
 		c.run("STOP;", "DROP DOMAIN served;")
 		for options, why := range map[string]string{
-			"AS other FROM 'x' RESUME": "a copy made with AS moves no group", "FROM 'x'": "only RESUME does that",
+			"AS other FROM 'x' RESUME": "a copy made with AS moves no group", "FROM 'x'": "the restore does not resume the domain",
 			"FROM 'x' RESUME WITHOUT SOURCE OFFSETS": "the offsets are left out",
 		} {
 			name := "served"
