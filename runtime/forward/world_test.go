@@ -96,7 +96,7 @@ func (w *world) start(name string) *process {
 	p.hub, err = interconnect.New(interconnect.Config{
 		Credentials: credentials, Listener: listener, Dial: w.Host(name).Dial, Entropy: w.Entropy(fmt.Sprint(name, w.runs)),
 
-		Ended: func(quota operation.Quota, _ time.Duration) {
+		Ended: func(quota operation.Quota, _ time.Duration, _ error) {
 			if quota == operation.QuotaTerminal {
 				p.reports.Add(1)
 			}
