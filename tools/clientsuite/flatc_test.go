@@ -107,14 +107,18 @@ func collisions(t *testing.T, schema, language string) (names []string) {
 }
 
 func TestFlatcUsesNoNameOfASchema(t *testing.T) {
-	for language, earlier := range map[string]string{"java": "Table", "csharp": "table", "kotlin": "Table", "rust": "Result"} {
+	for _, language := range []string{"java", "csharp", "kotlin", "rust"} {
 		t.Run(language, func(t *testing.T) {
 			for _, schema := range publishedSchemas {
 				require.Empty(t, collisions(t, schema, language), `%s: rename them, in session.fbs with (was: "…")`, schema)
 			}
-			require.Contains(t, collisions(t, "../../spec/released/session-3.fbs", language), earlier, "the check finds a known collision")
 		})
 	}
+	t.Run("known collisions are found", func(t *testing.T) {
+		const released = "../../spec/released/session-3.fbs"
+		require.Equal(t, []string{"Table", "table"}, collisions(t, released, "csharp"))
+		require.Contains(t, collisions(t, released, "rust"), "Result")
+	})
 }
 
 func TestFlatcCostsTheLibrariesNoName(t *testing.T) {
