@@ -48,7 +48,7 @@ func recoveredFromStale(t *testing.T, test func(c *running, stale, fresh *simula
 }
 
 func (c *running) hasLate() bool {
-	return strings.Contains(strings.Join(c.run("LIST DOMAINS;"), "\n"), "late ")
+	return slices.ContainsFunc(c.status(c.settle()).Sections["domains"], func(line string) bool { return strings.HasPrefix(line, "- late ") })
 }
 
 func TestNewerSurvivorRecoversAgain(t *testing.T) {
@@ -58,6 +58,7 @@ func TestNewerSurvivorRecoversAgain(t *testing.T) {
 		stale.Settings.RecoverCluster, stale.Settings.RejoinCluster = "", birthOf(stale)
 		fresh.Settings.RecoverCluster, fresh.Settings.RejoinCluster = birth, ""
 		stale.Kill()
+		time.Sleep(time.Second) // No operator is as quick as the simulation.
 		require.Greater(c.t, fresh.Start().Consensus.Status().LastIndex, before, "its reigns come after those of the first recovery")
 		stale.Start()
 		c.settle()
