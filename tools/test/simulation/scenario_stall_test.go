@@ -65,13 +65,16 @@ func (c *running) endureStalls(random *rand.Rand) {
 			return strings.Contains(line, n.Name) == wanted
 		})
 	}
-	for range effort.Times(2, 4) {
+	for stall := range effort.Times(2, 4) {
 		time.Sleep(upTo(random, time.Second))
 		bare.ToAll(c.Cut)
 		listens(bare, false)
 		time.Sleep(time.Second + upTo(random, time.Second))
 		c.Heal(bare.Host, leader.Host)
-		time.Sleep(upTo(random, 3*time.Second))
+		if stall%2 == 0 {
+			listens(bare, true) // so the owner takes the rows that have waited
+		}
+		time.Sleep(upTo(random, 2*time.Second))
 		bare.ToAll(c.Heal)
 		listens(bare, true)
 	}
