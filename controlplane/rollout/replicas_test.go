@@ -2,6 +2,7 @@ package rollout_test
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -229,16 +230,18 @@ func TestTheReplicaOfAMaterializedRelayGetsNothingButItsState(t *testing.T) {
 		require.True(w, w.confirmed("b", "config", row("x", 100)))
 		elapse(time.Minute)
 		w.requireCopies("latest")
-		kinds := func(node string) (kinds []string) {
-			places, err := w.nodes[node].store.Places("d")
+		owner, replica := w.nodes["b"].store, w.nodes[w.scheduled("latest").Replicas[0]].store
+		places, err := owner.Places("d")
+		require.NoError(w, err)
+		copied := map[string]bool{}
+		for _, place := range places {
+			owned, err := owner.Read(place, 0)
 			require.NoError(w, err)
-			for _, place := range places {
-				kinds = append(kinds, place.Kind)
-			}
-			return kinds
+			held, err := replica.Read(place, 0)
+			require.NoError(w, err)
+			copied[place.Kind] = reflect.DeepEqual(owned, held)
 		}
-		require.Subset(w, kinds("b"), []string{"relay", nodestate.KindBranch, "summaries"})
-		require.Equal(w, []string{"relay"}, kinds(w.scheduled("latest").Replicas[0]))
+		require.Equal(w, map[string]bool{"relay": true, nodestate.KindBranch: false, "summaries": false}, copied)
 	})
 }
 

@@ -335,9 +335,10 @@ func (e *emitter) unready(plan *revision.Emitter, err error, backoff time.Durati
 	}
 	previous := e.status.Swap(&Readiness{Err: err, Backoff: backoff, Since: time.Now()})
 	e.link.report(err)
-	e.task.generalErrors.Add(1)
 	news := previous == nil || previous.Ready || count > 0 && !e.blocked
-	e.blocked = count > 0
+	if e.blocked = count > 0; e.blocked {
+		e.task.generalErrors.Add(1)
+	}
 	if news && plan.GeneralError == revision.ErrorActionLog {
 		e.task.general(report.GeneralError, err, count)
 	}

@@ -60,6 +60,7 @@ func TestAnEmitterWithoutRowsShowsAFailureAsLongAsItsCause(t *testing.T) {
 		synctest.Wait()
 		require.ErrorIs(t, e.Readiness().Err, failure.CodeSinkUnavailable)
 		require.ErrorContains(t, e.Readiness().Err, "connection refused")
+		require.Zero(t, e.generalErrors.Load(), "DESCRIBE DOMAIN would show failures that no row has had")
 		answers <- nil
 		synctest.Wait()
 		require.True(t, e.Readiness().Ready)

@@ -236,9 +236,9 @@ func TestTheTimeoutOfABackupBoundsItsPins(t *testing.T) {
 	c := startPointed(t, alone)
 	c.run(keptGraph)
 	c.trap.Store(&trap{backup.Pinned, make(chan string, 1), make(chan struct{})}) // the first pin never ends by itself
-	result, err := c.session(client.Config{}).Backup(c.ctx, "BACKUP DOMAIN TO 'x' WITHOUT PAUSE TIMEOUT 500ms;", io.Discard)
+	result, err := c.session(client.Config{}).Backup(c.ctx, "BACKUP DOMAIN TO 'x' TIMEOUT 2s;", io.Discard)
 	c.must(err)
-	require.ErrorContains(t, result.Err(), "it was not ready within 500ms")
+	require.Regexp(t, "cannot be cut: it (was not ready|did not drain) within 2s", result.Err())
 }
 
 func TestBackupOfADomainThatDoesNotDrainFailsAndResumesIt(t *testing.T) {

@@ -4,4 +4,6 @@ import "testing"
 
 // TestControlPlane shows what users and operators meet: statements, failures, transactions,
 // lifecycle, restarts and the command lines of both programs.
-func TestControlPlane(t *testing.T) { scenarios(t, "control", nil) }
+func TestControlPlane(t *testing.T) {
+	scenarios(t, "control", map[string]action{"nats": natsCommand, "fill": fill})
+}
