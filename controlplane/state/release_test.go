@@ -72,7 +72,7 @@ func TestASnapshotHasTheStampOfRelease3UntilTheRaise(t *testing.T) {
 
 func TestNothingNewerIsPermittedBeforeTheRaise(t *testing.T) {
 	l := prepared(t)
-	newer := &record.Reassignment{Premises: &record.Premises{}}
+	newer := &record.FinishRewind{}
 	require.NoError(t, l.machine.View().Permits(&record.Reassignment{Premises: l.machine.View().Premises(1)}))
 	require.NoError(t, l.machine.View().Permits(&record.RaiseRelease{}))
 	require.ErrorIs(t, l.machine.View().Permits(newer), failure.CodeReleasePending)
