@@ -17,6 +17,9 @@ const (
 	opDrop         = 0x1a
 	opSelect       = 0x1b
 	opSelectTyped  = 0x1c
+	opLocalGet     = 0x20
+	opLocalSet     = 0x21
+	opLocalTee     = 0x22
 	opGlobalGet    = 0x23
 	opGlobalSet    = 0x24
 	opMemorySize   = 0x3f
@@ -34,6 +37,7 @@ const (
 	opFunction     = 0xd2
 	opBulk         = 0xfc
 	opVector       = 0xfd
+	firstBulk      = 8 // of that group; those before it are conversions
 	emptyBlock     = 0x40
 )
 
@@ -150,7 +154,7 @@ func (m *module) instruction(c *copier, op byte) {
 		if c.writeSigned(kind); kind >= int64(m.types) || kind < -64 || kind < 0 && kind != -64 && !isValueType(byte(kind)&0x7f) {
 			c.refuse("names a type that it does not have")
 		}
-	case opBranch, opBranchIf, 0x20, 0x21, 0x22, 0x25, 0x26, opMemorySize, opMemoryGrow: // with those of locals and tables
+	case opBranch, opBranchIf, opLocalGet, opLocalSet, opLocalTee, 0x25, 0x26, opMemorySize, opMemoryGrow: // with those of tables
 		c.number()
 	case opBranchTable:
 		c.list(0, func() { c.number() })

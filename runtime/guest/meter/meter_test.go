@@ -102,7 +102,14 @@ func TestNewModuleIsHeldToBoundsOfEffort(t *testing.T) {
 	function := func(parts ...[]byte) []byte {
 		return withBody(slices.Concat([]byte{0}, slices.Concat(parts...), []byte{opEnd})...)
 	}
+	reads := &copier{out: []byte{1, 0x90, 0x4e, i32, opLoop, emptyBlock}}
+	for local := range uint32(10_000) {
+		reads.write(opLocalGet)
+		reads.writeNumber(local)
+		reads.write(opDrop)
+	}
 	for reason, binary := range map[string][]byte{
+		"split its largest functions":   withBody(slices.Concat(reads.out, times(5000, opBlock, emptyBlock, opEnd), []byte{opBranch, 0, opEnd, opEnd})...),
 		"nests more than 1000 loops":    function(times(200_000, opLoop, emptyBlock), times(200_000, opEnd)),
 		"nests more than 131072 blocks": function(times(200_000, opBlock, emptyBlock), times(200_000, opEnd)),
 		"has a function of more than":   function(times(maximumFunction, opNop)),

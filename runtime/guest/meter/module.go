@@ -47,8 +47,9 @@ var (
 // module is what the sections so far have declared.
 type module struct {
 	types, imported, globals uint32
-	// widest is the most parameters or results of a type.
-	locals, widest uint64
+	locals                   uint64
+	// parameters and results are the most that any type has.
+	parameters, results uint32
 	// effort is nil for a module that is not held to its bounds.
 	effort *effort
 }
@@ -185,10 +186,9 @@ func (m *module) signature(c *copier) {
 	if c.byte() != 0x60 {
 		c.refuse("has types of the garbage collection, which is not of WebAssembly 2.0")
 	}
-	parameters := c.list(0, c.valueType)
-	results := c.list(0, c.valueType)
-	m.widest = max(m.widest, uint64(parameters), uint64(results))
-	if m.widest > maximumInTuples {
+	m.parameters = max(m.parameters, c.list(0, c.valueType))
+	m.results = max(m.results, c.list(0, c.valueType))
+	if max(m.parameters, m.results) > maximumInTuples {
 		c.refuse("has a function with more than %d parameters or results", maximumInTuples)
 	}
 }
