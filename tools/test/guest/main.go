@@ -25,8 +25,10 @@ var ballast [][]byte
 
 func init() {
 	guest.Register(func(b guest.Branch) *state {
-		// The start of this one branch takes some 500 million of fuel.
-		for turn := 0; b.Key == `{"tenant":"costly"}` && turn < 30_000_000; turn++ {
+		// The start of this one branch takes several hundred million of fuel.
+		if b.Key == `{"tenant":"costly"}` {
+			for range 30_000_000 {
+			}
 		}
 		return new(state)
 	})
