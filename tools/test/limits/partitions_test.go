@@ -44,7 +44,7 @@ func totalsAt(t *testing.T) (emitter string, requireTotals func(ids, total int))
 	require.NoError(t, err)
 	require.NoError(t, bus.Flush())
 	return `CREATE CLIENT bus TYPE NATS CONFIG {'addr' = '` + bus.ConnectedUrl() + `'};
-		CREATE EMITTER totals_out FROM totals TO NATS bus SUBJECT totals ENCODE JSON INHERIT ALL;`, func(ids, total int) {
+		CREATE EMITTER totals_out FROM totals TO NATS bus SUBJECT totals MODE NO_ACK ENCODE JSON INHERIT ALL;`, func(ids, total int) {
 			var got, want []string
 			for id := range ids {
 				message, err := totals.NextMsg(patience)
