@@ -33,12 +33,14 @@ func dealerOf(t *testing.T, wholeResults bool, tables ...nodestate.Named) (*Deal
 // State downstream knows a repetition by its offset, so a row keeps that in its part of a result.
 func TestHeirsGetTheirRowsOfAResultUnderTheSameOffsets(t *testing.T) {
 	const rows, keys = 40, 10
+	fields := nodestate.IntegerSchema("offset", "low", "high", "branch", keyPrefix+"id", "value").Fields()
+	fields[4].Nullable = true // Nulls pad the keys of a result.
 	result := func(first int64) nodestate.Named {
 		var cells []int64
 		for row := range int64(rows) {
 			cells = append(cells, first+row, 0, 0, row%keys, 1000+row, first+row)
 		}
-		return integers(outbox.ResultsPrefix+"out", nodestate.IntegerSchema("offset", "low", "high", "branch", keyPrefix+"id", "value"), cells...)
+		return integers(outbox.ResultsPrefix+"out", arrow.NewSchema(fields, nil), cells...)
 	}
 	for _, whole := range []bool{false, true} {
 		d, err := dealerOf(t, whole, result(0), result(rows), integers("taken", nodestate.IntegerSchema("first", "end"), 0, rows))

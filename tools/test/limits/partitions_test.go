@@ -90,7 +90,7 @@ func gauge(t *testing.T, address, series string) float64 {
 const processTime = "process_cpu_seconds_total"
 
 func TestALargeStateIsSplitWithinTheMemoryLimit(t *testing.T) {
-	const ids, values = 5000, 200
+	const ids, values = 5000, 400
 	binary, err := launch.Program("nervix-server", t.TempDir())
 	require.NoError(t, err)
 	server, err := launch.Start(t.Context(), binary, t.TempDir(), "--memory-limit", "512MiB")
