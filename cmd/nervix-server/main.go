@@ -30,9 +30,11 @@ var version = "dev"
 // the memory grows faster than the processor time falls.
 const collectorPercent = 150
 
-// collectorTenths of the memory limit are what the garbage collector aims at: it does not know all
-// that is resident, such as the mapped program.
-const collectorTenths = 9
+// mappedProgram is resident beside what the garbage collector knows.
+const mappedProgram = 96 << 20
+
+// collectorLimit is what the garbage collector aims at. It is never below the memory at which intakes pause by default.
+func collectorLimit(limit int64) int64 { return max(limit/10*8, min(limit/10*9, limit-mappedProgram)) }
 
 func main() {
 	if _, set := os.LookupEnv("GOGC"); !set {
@@ -141,7 +143,7 @@ func serve(settings *setting.Server, out, log io.Writer) error {
 		return err
 	}
 	if _, set := os.LookupEnv("GOMEMLIMIT"); !set {
-		node.Memory().LimitCollector(node.Memory().Limit() / 10 * collectorTenths)
+		node.Memory().LimitCollector(collectorLimit(node.Memory().Limit()))
 	}
 	return node.Run(ctx, func(at server.Addresses) { greet(out, settings, at) })
 }

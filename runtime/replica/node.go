@@ -128,32 +128,39 @@ func (n *Node) Run(ctx context.Context) {
 	})
 	ticker := time.NewTicker(reviewInterval)
 	defer ticker.Stop()
-	for swept, tick := uint64(0), true; ; {
+	for swept, tick, rest := uint64(0), true, 0; ; {
 		index, changed := n.config.Log.Watch()
 		n.peers.Store(new(n.config.Nodes()))
 		for _, r := range n.open() {
 			r.review()
 		}
-		if tick && swept != index && n.sweep() {
-			swept = index
+		if tick && rest == 0 && swept != index {
+			places, complete := n.sweep()
+			if complete {
+				swept = index
+			}
+			rest = places/sweptPerReview
 		}
 		select {
 		case <-changed:
 			tick = false
 		case <-ticker.C:
-			tick = true
+			tick, rest = true, max(rest-1, 0)
 		case <-ctx.Done():
 			return
 		}
 	}
 }
 
-// sweep reports whether it has looked at every copy.
-func (n *Node) sweep() bool {
+// sweptPerReview keeps the share of time that sweeps take the same for any number of copies.
+const sweptPerReview = 32
+
+// sweep returns the number of copies, and whether it has looked at all of them.
+func (n *Node) sweep() (int, bool) {
 	select {
 	case <-n.admitted:
 	default:
-		return false
+		return 0, false
 	}
 	places, err := n.config.Store.All()
 	for _, place := range places {
@@ -165,7 +172,7 @@ func (n *Node) sweep() bool {
 	if err != nil {
 		n.config.Logger.Warn("copies of state that are not needed here stay", "error", err)
 	}
-	return true
+	return len(places), true
 }
 
 // Purge forgets the state of a place, unless the cluster counts on this copy. That includes one that has only begun to come.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"time"
+
+	"golang.org/x/sync/semaphore"
 )
 
 // Part is a piece of state that a Checkpointer writes. It belongs to one checkpointer at a time.
@@ -62,6 +64,7 @@ type Checkpointer struct {
 	Config
 	cancel      context.CancelFunc
 	stop, ended chan struct{}
+	turns       *semaphore.Weighted
 
 	saving   chan struct{} // holds a value during a write
 	whole    bool
@@ -75,7 +78,9 @@ func (s *Store) Keep(keeping Config) *Checkpointer {
 	if keeping.Confirm == nil {
 		keeping.Confirm = func(_ context.Context, w Write) error { return s.Write(keeping.Place, 0, w) }
 	}
-	k := &Checkpointer{Config: keeping, cancel: cancel, stop: make(chan struct{}), ended: make(chan struct{}), saving: make(chan struct{}, 1), whole: true}
+	k := &Checkpointer{
+		Config: keeping, cancel: cancel, stop: make(chan struct{}), ended: make(chan struct{}), turns: s.turns, saving: make(chan struct{}, 1), whole: true,
+	}
 	keeping.Part.Kept()
 	go k.run(ctx)
 	return k
@@ -113,6 +118,11 @@ func (k *Checkpointer) Save(ctx context.Context) error {
 }
 
 func (k *Checkpointer) save(ctx context.Context) error {
+	var own *turn
+	if k.whole {
+		own = takeTurn(ctx, k.turns)
+		defer own.end()
+	}
 	changes, err := k.Part.Capture(ctx, k.whole)
 	if err != nil {
 		k.whole = true // the part may have handed over its changes
@@ -122,7 +132,7 @@ func (k *Checkpointer) save(ctx context.Context) error {
 		return nil
 	}
 	start := time.Now()
-	bytes, err := k.write(ctx, &changes)
+	bytes, err := k.write(ctx, &changes, own)
 	if changes.Settled != nil {
 		changes.Settled(err)
 	}
@@ -133,7 +143,7 @@ func (k *Checkpointer) save(ctx context.Context) error {
 }
 
 // write stores captured changes and decides whether the next ones must be complete.
-func (k *Checkpointer) write(ctx context.Context, changes *Changes) (bytes int, err error) {
+func (k *Checkpointer) write(ctx context.Context, changes *Changes, own *turn) (bytes int, err error) {
 	whole := k.whole
 	k.whole = true // until it has gone well
 	section := Section{Gone: changes.Gone}
@@ -160,6 +170,7 @@ func (k *Checkpointer) write(ctx context.Context, changes *Changes) (bytes int, 
 	}
 	if whole {
 		k.sections, k.stored = 0, 0
+		own.keep(int64(bytes))
 	}
 	if err := k.Confirm(ctx, w); err != nil {
 		return bytes, err

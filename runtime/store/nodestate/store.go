@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"golang.org/x/sync/semaphore"
 
 	"nervix/generated/checkpoint"
 	"nervix/generated/failure"
@@ -34,7 +35,8 @@ type Store struct {
 	claiming sync.Mutex
 	// purging keeps a purge from falling between a write and the header that it follows.
 	purging sync.RWMutex
-	staged  sync.Map // of Place to staged
+	staged  sync.Map            // of Place to staged
+	turns   *semaphore.Weighted // of whole writes
 }
 
 // Open opens or creates the store in a directory of a file system; nil is the operating system's.
@@ -44,7 +46,7 @@ func Open(fs vfs.FS, dir string, env *database.Environment) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Store{db: db}
+	s := &Store{db: db, turns: semaphore.NewWeighted(wholeBytes)}
 	if err := s.prepare(); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
