@@ -254,8 +254,9 @@ kills: build ## Kill Nervix during commands, records and a restore, and the serv
 	KILLS=$(or $(KILLS),30) REQUIRE_SERVERS=1 $(TEST) -count=1 '-run=^Test(JetStream|RedisStreams|(Cluster)?Kills.*)$$' ./tools/test/scenario
 	$(PART) -count=1 -backup-faults=0
 
-cluster-times: build ## Measure how long commands and failovers take on three nodes
+cluster-times: build ## Measure how long commands, failovers and a shutdown take on three idle nodes
 	$(PART) -count=1 -v -parallel=1 -timed-commands=500 -timed-failovers=6
+	$(TEST) -count=1 -v '-run=^TestANodeWithManyPartitionsStopsSoon$$' ./tools/test/limits -stop-within=5s
 
 SCALE ?= 1
 BASE ?=

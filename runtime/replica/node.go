@@ -139,7 +139,7 @@ func (n *Node) Run(ctx context.Context) {
 			if complete {
 				swept = index
 			}
-			rest = places/sweptPerReview
+			rest = places / sweptPerReview
 		}
 		select {
 		case <-changed:
