@@ -35,7 +35,7 @@ func TestAHandleThatNoLinkCanCarryIsSentToItsOwner(t *testing.T) {
 		}
 		return server.Handles.Open(step, client)
 	}
-	for _, cause := range []error{&failure.ReleasePending{}, &failure.InterconnectFull{}} {
+	for _, cause := range []error{&failure.OperationUnserved{}, &failure.InterconnectFull{}} {
 		refusals <- (&failure.StepUnavailable{}).WithCause(cause)
 		consumerOf(t, c, "taken")
 		require.Len(t, asked, 1)

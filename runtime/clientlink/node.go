@@ -123,10 +123,10 @@ func (n *Node) Open(ctx context.Context, owner string, step handle.Step, client 
 	return r, nil
 }
 
-// Unlinkable reports whether an open has failed although its client could work with the owner directly: that is of an
-// earlier release, or there is no room for another link to it.
+// Unlinkable reports whether an open has failed although its client could work with the owner directly: that does not
+// serve links, or there is no room for another link to it.
 func Unlinkable(err error) bool {
-	return errors.Is(err, failure.CodeReleasePending) || errors.Is(err, failure.CodeOperationUnserved) || errors.Is(err, failure.CodeInterconnectFull)
+	return errors.Is(err, failure.CodeOperationUnserved) || errors.Is(err, failure.CodeInterconnectFull)
 }
 
 // enlist begins an open on the link that is to carry the handle.

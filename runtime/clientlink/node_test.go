@@ -2,11 +2,6 @@ package clientlink
 
 import (
 	"context"
-	"crypto/tls"
-	"encoding/binary"
-	"log/slog"
-	"net/http"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -15,11 +10,9 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/message"
-	"nervix/generated/operation"
 	"nervix/generated/protocol"
 	wire "nervix/generated/session"
 	"nervix/runtime/handle"
-	"nervix/runtime/interconnect"
 )
 
 var steps = []handle.Step{in, out}
@@ -167,29 +160,3 @@ func TestANodeThatStopsWaitsOnlyForAWhile(t *testing.T) {
 	})
 }
 
-func TestNoLinkLeadsToAnOwnerOfTheLastRelease(t *testing.T) {
-	simulate(t, func(w *world) {
-		_, bundle := w.identity("old")
-		certificate, err := tls.X509KeyPair(bundle.Certificate, bundle.Key)
-		require.NoError(w, err)
-		listener, err := w.Host("old").Listen("1")
-		require.NoError(w, err)
-		welcome, err := (&message.Welcome{Epoch: 1}).Encode()
-		require.NoError(w, err)
-		server := &http.Server{ErrorLog: slog.NewLogLogger(slog.DiscardHandler, 0), Handler: http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
-			out.Header().Set("Nervix-Contract", operation.Contract)
-			_, _ = out.Write(slices.Concat(binary.BigEndian.AppendUint64([]byte{1}, uint64(len(welcome))), welcome))
-			_ = http.NewResponseController(out).Flush()
-			<-r.Context().Done()
-		})}
-		defer server.Close()
-		go func() {
-			_ = server.Serve(tls.NewListener(listener, &tls.Config{Certificates: []tls.Certificate{certificate}, ClientAuth: tls.RequireAnyClientCert, NextProtos: []string{"h2"}}))
-		}()
-		require.NoError(w, w.serving.config.Hub.Join(interconnect.Target{Node: "old", Endpoint: "old:1", Incarnation: 1}))
-		for _, step := range steps {
-			_, err := w.serving.Open(w.Context(), "old", step, &peer{})
-			require.True(w, Unlinkable(err), "%v", failure.Project(err))
-		}
-	})
-}

@@ -90,7 +90,7 @@ func TestAPeerOfTheLastReleaseIsSentNothingNewer(t *testing.T) {
 		later.Unreleased = true
 
 		require.NoError(w, send(operation.DomainOrder, message.Order{Busy: true}))
-		require.ErrorIs(w, send(operation.DomainOrder, message.Order{Detach: true}), failure.CodeReleasePending)
+		require.ErrorIs(w, send(operation.DomainOrder, message.Order{Pause: message.Pause{Cut: true}}), failure.CodeReleasePending)
 		require.ErrorIs(w, send(&later, message.Order{}), failure.CodeReleasePending)
 		raised.Store(true)
 		require.ErrorIs(w, send(operation.DomainOrder, message.Order{}), failure.CodeWireContractMismatch)

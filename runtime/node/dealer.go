@@ -196,7 +196,7 @@ func (d *Dealer) deal() error {
 		}
 		d.common = append(d.common, table)
 	}
-	d.common = append(d.common, d.results.Head()...)
+	d.common = append(d.common, d.results.Head(d.branch)...)
 	return nil
 }
 

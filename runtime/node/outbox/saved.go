@@ -137,8 +137,16 @@ func (c *Restoring) Add(from nodestate.Named) {
 	}
 }
 
-// Head returns the tables that each heir of a split needs beside its results.
-func (c *Restoring) Head() []nodestate.Named { return slices.Concat(c.lineage, c.latest) }
+// Head returns the tables that each heir of a split needs beside its results. The results of an undivided step get the present
+// branch as their origin: under any other one, an heir would disown rows that no other heir has.
+func (c *Restoring) Head(present string) []nodestate.Named {
+	head := slices.Concat(c.lineage, c.latest)
+	if len(c.results) > 0 && len(c.into.origins) == 0 {
+		first := nodestate.Table{Schema: savedOrigin, Columns: nodestate.IntegerColumns(1, []int64{0})}
+		head = append(head, nodestate.Named{Name: originPrefix + present, Table: first})
+	}
+	return head
+}
 
 // Left lists the results that were not taken, each with its branch. Present stands for an unknown one.
 func (c *Restoring) Left(present string) iter.Seq2[string, nodestate.Named] {
