@@ -72,6 +72,8 @@ func changeOf(key model.Key, before, after model.Model) document.Change {
 		change.Action = document.ActionCreate
 	case after == nil:
 		change.Action = document.ActionDrop
+	case narrows(before, after):
+		change.Note = "keys beyond the new limit lose their open windows, waiting rows and materialized state"
 	}
 	from, to := linesOf(veiled(before, nil)), linesOf(veiled(after, before))
 	mark := func(sign string, lines []string) {
@@ -114,4 +116,15 @@ func linesOf(m model.Model) []string {
 	text := grammar.Render(m)
 	formatted, _ := format.Text(text)
 	return strings.Split(strings.TrimSuffix(cmp.Or(formatted, text), "\n"), "\n")
+}
+
+// narrows reports whether a branch keeps its keys for a shorter time, or fewer of them. Which keys go depends on the records.
+func narrows(before, after model.Model) bool {
+	old, is := before.(*model.Branch)
+	if !is {
+		return false
+	}
+	next := after.(*model.Branch)
+	fewer := next.MaxInstances > 0 && (old.MaxInstances == 0 || next.MaxInstances < old.MaxInstances)
+	return fewer || next.TTL.Nanoseconds < old.TTL.Nanoseconds
 }

@@ -9,6 +9,7 @@ import (
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/registrytest"
 	"nervix/generated/document"
+	"nervix/generated/model"
 )
 
 func TestOffsetsAreStateThatAChangeDiscards(t *testing.T) {
@@ -41,5 +42,16 @@ CREATE INGESTOR `+name+` FROM KAFKA c TOPIC `+source+` MODE NO_ACK PARALLEL ON Q
 			}
 			require.Equal(t, c.discards && c.name == "i", len(change.Purged) == 1)
 		})
+	}
+}
+
+func TestANarrowerBranchSaysThatKeysLoseTheirState(t *testing.T) {
+	key := model.Key{Kind: model.KindBranch, Name: "b"}
+	branch := func(limits string) model.Model {
+		m, _ := registrytest.Graph(t, "CREATE SCHEMA s (id I64); CREATE BRANCH b SCHEMA s "+limits+";").Find(key)
+		return m
+	}
+	for limits, loses := range map[string]bool{"TTL 2s": true, "TTL 1h MAX INSTANCES 5 EVICT LRU": true, "TTL 2h": false} {
+		require.Equal(t, loses, changeOf(key, branch("TTL 1h"), branch(limits)).Note != "", limits)
 	}
 }
