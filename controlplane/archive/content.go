@@ -108,6 +108,8 @@ type Domain struct {
 	Resets       []Reset    `json:"resets,omitempty"`
 	Places       []Place    `json:"places,omitempty"`
 	Groups       []Group    `json:"consumer_groups,omitempty"`
+	// Unsent is that of the Pause of the cut.
+	Unsent uint64 `json:"unsent,omitempty"`
 }
 
 // Clock is that of a paced domain that ran; see record.DomainClock.

@@ -127,8 +127,17 @@ func (a *Archive) Describe() (*Report, []string) {
 		for _, g := range d.Groups {
 			lines = append(lines, "  - "+g.String())
 		}
+		if d.Unsent > 0 {
+			r.Gaps = append(r.Gaps, d.UnsentRows())
+			lines = append(lines, "gap: "+d.UnsentRows())
+		}
 	}
 	return r, lines
+}
+
+// UnsentRows tells of the rows that the cut has left out.
+func (d *Domain) UnsentRows() string {
+	return fmt.Sprintf("%d rows of domain '%s' waited for a sink or a consumer, and are not in the archive; no source delivers them again", d.Unsent, d.Cut.Domain)
 }
 
 // String tells where the group stood.

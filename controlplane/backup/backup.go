@@ -164,6 +164,9 @@ func (c *cut) describe(places []archive.Place) error {
 	if c.kind != archive.Configuration && r.StartVersion > 0 {
 		taken.Groups = c.consumerGroups(d)
 	}
+	if c.pause != nil {
+		taken.Unsent = c.pause.Unsent
+	}
 	if err := c.writer.Domain(taken); err != nil {
 		return err
 	}
@@ -201,9 +204,8 @@ func backupOutcome(reference string, written *archive.Archive, pauses map[string
 		if told.Pause != nil && told.Pause.Waiting > 0 {
 			report.Warnings = append(report.Warnings, fmt.Sprintf("%d rows of domain '%s' were in REQUIRED WAIT, and are not in the archive", told.Pause.Waiting, d.Cut.Domain))
 		}
-		if told.Pause != nil && told.Pause.Unsent > 0 {
-			report.Warnings = append(report.Warnings, fmt.Sprintf("%d rows of domain '%s' waited for a sink or a consumer, and are not in the archive; "+
-				"no source delivers them again", told.Pause.Unsent, d.Cut.Domain))
+		if d.Unsent > 0 {
+			report.Warnings = append(report.Warnings, d.UnsentRows())
 		}
 		lines = append(lines, line+sizes)
 	}

@@ -172,6 +172,9 @@ func (p *Plan) add(ctx context.Context, from *archive.Domain, name string) error
 		if err := p.addStates(ctx, d); err != nil {
 			return err
 		}
+		if from.Unsent > 0 {
+			p.gaps = bounded(p.gaps, "gaps", from.UnsentRows())
+		}
 	}
 	p.advise(d)
 	p.rewindSources(d)

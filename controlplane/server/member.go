@@ -108,7 +108,7 @@ func (m *member) openLog(ctx context.Context, config consensus.Config) (_ *conse
 	case !group.Found:
 		m.log.Info("waiting to be added to a cluster; exactly one node of a new cluster needs --found-cluster", "seeds", group.Seeds)
 	case group.Wary:
-		m.log.Info("waiting for a majority of the seeds, since a cluster may exist; to found one alone, remove the mark and --found-alone-until",
+		m.log.Info("waiting for a majority of the seeds, since a cluster may exist; start the other nodes, or, only if they are gone for good, remove the mark and --found-alone-until",
 			"seeds", group.Seeds, "mark", m.foundedMark())
 	}
 	return m.group.Node(), nil

@@ -269,7 +269,7 @@ func TestBackupPassesStuckEmittersAndCountsWhatItLacks(t *testing.T) {
 		l := c.in("line").startLine(unacked, c.Nodes[0], c.Nodes[1], c.Nodes[2])
 		resume := l.stall(c.Nodes[0])
 		began = time.Now()
-		_, report = c.backUp()
+		lacking, report := c.backUp()
 		require.Less(t, time.Since(began), 12*time.Second)
 		require.Contains(t, report, "\nwarning: 1 rows of domain 'line' waited for a sink or a consumer, and are not in the archive")
 		resume()
@@ -284,6 +284,7 @@ func TestBackupPassesStuckEmittersAndCountsWhatItLacks(t *testing.T) {
 		batch, err := consumer.Next(c.ctx)
 		c.must(err)
 		require.Equal(t, "[3]", batch.Record.Column(0).String())
+		require.Contains(t, c.restore("RESTORE DOMAIN line FROM 'x';", lacking), "\ngap: 1 rows of domain 'line' waited for a sink or a consumer")
 	})
 }
 
