@@ -143,10 +143,12 @@ func concat(pieces []piece) jen.Code {
 // empty is. A hint without such placeholders is always shown.
 func emptyCheck(pieces []piece) jen.Code {
 	var condition *jen.Statement
+	checked := map[string]bool{}
 	for _, piece := range pieces {
-		if piece.field == "" || types[piece.kind].empty == nil {
+		if piece.field == "" || types[piece.kind].empty == nil || checked[piece.field] {
 			continue
 		}
+		checked[piece.field] = true
 		check := types[piece.kind].empty(jen.Id("f").Dot(piece.field))
 		if condition == nil {
 			condition = jen.Add(check)

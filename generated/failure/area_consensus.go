@@ -731,7 +731,7 @@ func (f *StoreNewer) Class() Class {
 
 // Hint advises what to do; it is empty when its subject fields are.
 func (f *StoreNewer) Hint() string {
-	if f.Node == "" && f.Birth == "" && f.Birth == "" {
+	if f.Node == "" && f.Birth == "" {
 		return ""
 	}
 	return "stop all nodes, start '" + f.Node + "' with --recover-cluster " + f.Birth + " in place of --rejoin-cluster, and let the others rejoin with the birth that --describe-store prints for each; or give the newer changes up with --rejoin-anyway " + f.Birth
