@@ -159,4 +159,3 @@ func TestANodeThatStopsWaitsOnlyForAWhile(t *testing.T) {
 		w.tells(p, "1 Unknown batch_unknown", "2 Unknown batch_unknown", "3 NotAdmitted handle_ended", "OwnerLost")
 	})
 }
-
