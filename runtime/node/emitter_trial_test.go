@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -30,11 +31,17 @@ func (s awaySink) Connect(ctx context.Context) error {
 	}
 }
 
-// onTrial runs a test in fake time with a started emitter. Its sink opens once secret is nil.
-func onTrial(t *testing.T, secret error, test func(t *testing.T, e *Emitter, answers chan<- error, secret *error)) {
+// onTrial runs a test in fake time with a started emitter. Its sink fails to open with fault, until mend is called.
+func onTrial(t *testing.T, fault error, test func(t *testing.T, e *Emitter, answers chan<- error, mend func())) {
 	synctest.Test(t, func(t *testing.T) {
 		sink := awaySink{answers: make(chan error)}
-		env := mounting(t, connector.System{OpenSink: func(context.Context, connector.SinkConfig) (connector.Sink, error) { return sink, secret }})
+		var mended atomic.Bool
+		env := mounting(t, connector.System{OpenSink: func(context.Context, connector.SinkConfig) (connector.Sink, error) {
+			if mended.Load() {
+				return sink, nil
+			}
+			return sink, fault
+		}})
 		e, err := NewEmitter(t.Context(), env, &revision.Node{Identity: revision.Identity{Name: "out"}}, &revision.Emitter{
 			Inputs: []revision.Input{{Relay: 0}}, Sink: &revision.NatsSink{}, Construction: benchInherit(2),
 		})
@@ -42,7 +49,7 @@ func onTrial(t *testing.T, secret error, test func(t *testing.T, e *Emitter, ans
 		e.Attach()
 		e.Start()
 		synctest.Wait()
-		test(t, e, sink.answers, &secret)
+		test(t, e, sink.answers, func() { mended.Store(true) })
 		began := time.Now()
 		require.NoError(t, e.Flush(t.Context()))
 		require.True(t, e.Idle())
@@ -53,9 +60,9 @@ func onTrial(t *testing.T, secret error, test func(t *testing.T, e *Emitter, ans
 }
 
 func TestAnEmitterWithoutRowsShowsAFailureAsLongAsItsCause(t *testing.T) {
-	onTrial(t, &failure.ConnectorSettingMissing{Client: "c", Setting: "token"}, func(t *testing.T, e *Emitter, answers chan<- error, secret *error) {
+	onTrial(t, &failure.ConnectorSettingMissing{Client: "c", Setting: "token"}, func(t *testing.T, e *Emitter, answers chan<- error, mend func()) {
 		require.ErrorIs(t, e.Readiness().Err, failure.CodeSinkNotStarted)
-		*secret = nil
+		mend()
 		answers <- errors.New("connection refused")
 		synctest.Wait()
 		require.ErrorIs(t, e.Readiness().Err, failure.CodeSinkUnavailable)
@@ -68,8 +75,8 @@ func TestAnEmitterWithoutRowsShowsAFailureAsLongAsItsCause(t *testing.T) {
 }
 
 func TestASilentSinkHoldsUpNeitherAStopNorTheFirstRecord(t *testing.T) {
-	onTrial(t, nil, func(t *testing.T, e *Emitter, _ chan<- error, _ *error) { require.Nil(t, e.Readiness()) })
-	onTrial(t, nil, func(t *testing.T, e *Emitter, _ chan<- error, _ *error) {
+	onTrial(t, nil, func(t *testing.T, e *Emitter, _ chan<- error, _ func()) { require.Nil(t, e.Readiness()) })
+	onTrial(t, nil, func(t *testing.T, e *Emitter, _ chan<- error, _ func()) {
 		began := time.Now()
 		require.NoError(t, e.Call(t.Context(), func(ctx context.Context) { e.work.transmit(ctx, nil, nil) }))
 		require.Equal(t, trialWait, time.Since(began))
