@@ -108,7 +108,7 @@ type Domain struct {
 	Resets       []Reset    `json:"resets,omitempty"`
 	Places       []Place    `json:"places,omitempty"`
 	Groups       []Group    `json:"consumer_groups,omitempty"`
-	// Unsent is that of the Pause of the cut.
+	// Unsent counts the rows that waited for a sink or a consumer at the cut, and that the archive lacks.
 	Unsent uint64 `json:"unsent,omitempty"`
 }
 

@@ -135,7 +135,7 @@ func (a *Archive) Describe() (*Report, []string) {
 	return r, lines
 }
 
-// UnsentRows tells of the rows that the cut has left out.
+// UnsentRows returns the sentence by which reports name the rows that the archive lacks.
 func (d *Domain) UnsentRows() string {
 	return fmt.Sprintf("%d rows of domain '%s' waited for a sink or a consumer, and are not in the archive; no source delivers them again", d.Unsent, d.Cut.Domain)
 }

@@ -123,8 +123,8 @@ func (n *Node) Open(ctx context.Context, owner string, step handle.Step, client 
 	return r, nil
 }
 
-// Unlinkable reports whether an open has failed although its client could work with the owner directly: that does not
-// serve links, or there is no room for another link to it.
+// Unlinkable reports whether an open has failed although its client could work with the owner directly: the owner does not
+// serve links, or there is no room for another link to the owner.
 func Unlinkable(err error) bool {
 	return errors.Is(err, failure.CodeOperationUnserved) || errors.Is(err, failure.CodeInterconnectFull)
 }
