@@ -20,13 +20,17 @@ var connectorText string
 //go:embed driver.tmpl
 var driverText string
 
-// Generate rewrites generated/connector, generated/driver and generated/reference/connectors.md below the root.
+//go:embed clientconfig.tmpl
+var clientconfigText string
+
+// Generate rewrites generated/connector, generated/driver, generated/clientconfig and generated/reference/connectors.md below the root.
 func Generate(root string) error {
 	c, err := load(root)
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(write(root, "connector", connectorText, c), write(root, "driver", driverText, c)); err != nil {
+	err = errors.Join(write(root, "connector", connectorText, c), write(root, "driver", driverText, c), write(root, "clientconfig", clientconfigText, c))
+	if err != nil {
 		return err
 	}
 	pages := &spec.Output{Directory: filepath.Join(root, "generated", "reference")}

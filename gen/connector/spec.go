@@ -23,13 +23,15 @@ type file struct {
 // Group is a list of settings that several client types share.
 type Group struct {
 	Name     string    `yaml:"name"`
+	ByName   bool      `yaml:"by_name"` // only its settings with a kind get a field
 	Settings []Setting `yaml:"settings"`
 }
 
 // System is the settings of one client type.
 type System struct {
 	Type     string    `yaml:"type"`
-	Open     bool      `yaml:"open"` // further settings are passed on
+	Open     bool      `yaml:"open"`    // further settings are passed on
+	ByName   bool      `yaml:"by_name"` // only its settings with a kind get a field
 	Groups   []string  `yaml:"groups"`
 	Prefixes []string  `yaml:"prefixes"` // its own settings may have one in front, and dashes for underscores
 	Settings []Setting `yaml:"settings"`
@@ -37,11 +39,17 @@ type System struct {
 
 // Setting is one entry of CONFIG.
 type Setting struct {
-	Name     string `yaml:"name"`
-	Required bool   `yaml:"required"`
-	Default  string `yaml:"default"`
-	Most     uint64 `yaml:"most"` // 0 unless the value is a number
-	File     bool   `yaml:"file"` // the value names a local file or directory
+	Name string `yaml:"name"`
+	// Kind is a key of kinds; empty for text.
+	Kind string `yaml:"kind"`
+	// Choices are the values of a choice, and Also maps other spellings to them.
+	Choices  []string          `yaml:"choices"`
+	Also     map[string]string `yaml:"also"`
+	Least    *uint64           `yaml:"least"` // nil for 1
+	Required bool              `yaml:"required"`
+	Default  string            `yaml:"default"`
+	Most     uint64            `yaml:"most"` // 0 unless the value is a number
+	File     bool              `yaml:"file"` // the value names a local file or directory
 	// Credential and URL allow a secret: anywhere in the value, or as the login of a URL.
 	Credential bool `yaml:"credential"`
 	URL        bool `yaml:"url"`
@@ -140,6 +148,7 @@ type catalog struct {
 	Sources []Source
 	Sinks   []Sink
 	Clients []System
+	Structs []*structure
 }
 
 // Names maps an identifier to the name of each system. A source and a sink of one system share an entry.
@@ -164,8 +173,12 @@ func load(root string) (*catalog, error) {
 	groups := map[string][]Setting{}
 	for _, f := range files {
 		c.Forms = append(c.Forms, f.Content.Quiesce...)
-		for _, group := range f.Content.Groups {
+		for i, group := range f.Content.Groups {
 			groups[group.Name] = group.Settings
+			err := c.addStruct(groupStruct(group.Name), System{ByName: group.ByName, Settings: group.Settings})
+			if err != nil {
+				faults = append(faults, f.At("$.groups[%d]", i).Errorf("group %q: %v", group.Name, err))
+			}
 		}
 	}
 	for _, f := range files {
@@ -196,6 +209,10 @@ func load(root string) (*catalog, error) {
 		for i, system := range f.Content.Clients {
 			if slices.ContainsFunc(c.Clients, func(known System) bool { return known.Type == system.Type }) {
 				faults = append(faults, f.At("$.clients[%d]", i).Errorf("client type %q twice", system.Type))
+			}
+			err := c.addStruct(identifier(system.Type), system)
+			if err != nil {
+				faults = append(faults, f.At("$.clients[%d]", i).Errorf("client type %q: %v", system.Type, err))
 			}
 			for i := range system.Settings {
 				system.Settings[i].spell(system.Prefixes)

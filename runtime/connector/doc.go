@@ -15,7 +15,8 @@
 //
 // # What connectors share
 //
-//   - Settings reads CONFIG, Backoff spaces retries, and package clienttls builds TLS configurations.
+//   - Settings reads CONFIG into the struct that generated/clientconfig has for the type of client.
+//   - Package remote has the one Address, Dial and HTTPClient, and package clienttls their TLS. Backoff spaces retries.
 //   - Status reports the connection of a source.
 //   - Notices takes the gaps that a source learns of, and warnings about a connection that works.
 //   - Sessions remembers what a source has left at its system, so that a change can end it.

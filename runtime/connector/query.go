@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"nervix/generated/driver"
+	"nervix/generated/revision"
 )
 
 // Parameters has the systems whose addresses are read by WithQuery. For each it gives the parameters that stand for a
@@ -34,11 +35,11 @@ var (
 // options. names gives the setting of each parameter, in lower case. CONFIG wins over a parameter. Those without
 // effect are named in a warning. No parameter may stand for a file or a credential: CONFIG guards those by name.
 func (s Settings) WithQuery(query url.Values, names map[string]string, notices *Notices) Settings {
-	s.values = maps.Clone(s.values)
+	s.entries = slices.Clone(s.entries)
 	var ignored []string
 	for _, parameter := range slices.Sorted(maps.Keys(query)) {
 		if name, known := names[strings.ToLower(parameter)]; known {
-			s.values[name] = cmp.Or(s.values[name], query.Get(parameter))
+			s.entries = append(s.entries, revision.Setting{Key: name, Value: cmp.Or(s.Get(name), query.Get(parameter))})
 		} else {
 			ignored = append(ignored, "'"+parameter+"'")
 		}

@@ -1,8 +1,14 @@
 package connector
 
 import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
 	"strings"
+	"time"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 )
@@ -10,37 +16,112 @@ import (
 // Settings reads the connection settings of a client. Keys are case-insensitive; of a repeated key
 // the last value counts.
 type Settings struct {
-	client string
-	values map[string]string
+	client  string
+	entries []revision.Setting
 }
 
 // SettingsOf views the settings of a client, which must not be nil.
-func SettingsOf(client *revision.Client) Settings {
-	settings := Settings{client: client.Name, values: make(map[string]string, len(client.Settings))}
-	for _, setting := range client.Settings {
-		settings.values[strings.ToLower(setting.Key)] = setting.Value
-	}
-	return settings
-}
+func SettingsOf(client *revision.Client) Settings { return Settings{client.Name, client.Settings} }
 
 // Get returns a value; an absent one is empty.
-func (s Settings) Get(key string) string { return s.values[key] }
+func (s Settings) Get(name string) string { return s.spelled(name, nil) }
 
-// Keys lists the keys in lower case, in no particular order.
-func (s Settings) Keys() []string {
-	keys := make([]string, 0, len(s.values))
-	for key := range s.values {
-		keys = append(keys, key)
+// spelled is Get for a name that may have one of the prefixes in front, and then dashes for underscores.
+func (s Settings) spelled(name string, prefixes []string) string {
+	for _, entry := range slices.Backward(s.entries) {
+		key := strings.ToLower(entry.Key)
+		for _, prefix := range prefixes {
+			key = strings.ReplaceAll(strings.TrimPrefix(key, prefix), "-", "_")
+		}
+		if key == name && name != "" {
+			return entry.Value
+		}
 	}
-	return keys
+	return ""
+}
+
+// Keys lists the keys in lower case and in the order of the alphabet.
+func (s Settings) Keys() (keys []string) {
+	for _, entry := range s.entries {
+		keys = append(keys, strings.ToLower(entry.Key))
+	}
+	slices.Sort(keys)
+	return slices.Compact(keys)
+}
+
+// Read fills a struct. A blank value counts as absent. It fails with failure.ConnectorSetting or failure.ConnectorSettingMissing.
+func (s Settings) Read(into clientconfig.Struct) error { return s.ReadFor(clientconfig.AnyStep, into) }
+
+// ReadFor is Read without the settings that only the other kind of step has.
+func (s Settings) ReadFor(step clientconfig.Step, into clientconfig.Struct) error {
+	for _, field := range into.Fields() {
+		if step != clientconfig.AnyStep && cmp.Or(field.Only, step) != step {
+			continue
+		}
+		name, alias := s.spelled(field.Name, field.Prefixes), s.spelled(field.Alias, field.Prefixes)
+		if !field.Verbatim {
+			name, alias = strings.TrimSpace(name), strings.TrimSpace(alias)
+		}
+		text := cmp.Or(name, alias, field.Default)
+		switch {
+		case text == "" && field.Required:
+			return s.Missing(field.Name)
+		case text != "" && !fill(&field, text):
+			return s.Invalid(field.Name, demand(&field))
+		}
+	}
+	return nil
+}
+
+// fill gives a field its value, and reports whether the text is one.
+func fill(field *clientconfig.Field, text string) bool {
+	lower := strings.ToLower(text)
+	truth, noTruth := strconv.ParseBool(lower)
+	number, noNumber := strconv.ParseInt(text, 10, 64)
+	switch into := field.Into.(type) {
+	case *string:
+		if field.Choices != nil {
+			text = cmp.Or(field.Also[lower], lower)
+		}
+		*into = text
+		return field.Choices == nil || slices.Contains(field.Choices, text)
+	case *bool:
+		*into = truth
+		return noTruth == nil
+	case **bool:
+		*into = &truth
+		return noTruth == nil
+	case *int:
+		*into = int(number)
+	case *time.Duration:
+		*into = time.Duration(number) * field.Unit
+	}
+	return noNumber == nil && field.Least <= number && number <= field.Most
+}
+
+// demand tells which values a field takes, as a predicate.
+func demand(field *clientconfig.Field) string {
+	switch last := len(field.Choices) - 1; {
+	case last >= 0:
+		return "must be " + strings.TrimPrefix(strings.Join(field.Choices[:last], ", ")+" or "+field.Choices[last], " or ")
+	case field.Most > 0:
+		return fmt.Sprintf("must be a whole number from %d to %d", field.Least, field.Most)
+	}
+	return "must be true or false"
 }
 
 // Require returns a value or ConnectorSettingMissing.
 func (s Settings) Require(key string) (string, error) {
-	if value := strings.TrimSpace(s.values[key]); value != "" {
-		return value, nil
+	value := strings.TrimSpace(s.Get(key))
+	if value == "" {
+		return "", s.Missing(key)
 	}
-	return "", &failure.ConnectorSettingMissing{Client: s.client, Setting: key}
+	return value, nil
+}
+
+// Missing makes the failure of a setting that is needed and absent.
+func (s Settings) Missing(key string) error {
+	return &failure.ConnectorSettingMissing{Client: s.client, Setting: key}
 }
 
 // Invalid makes the failure of a value; reason is a predicate that does not show it.

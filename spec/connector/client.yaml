@@ -8,8 +8,11 @@
 # `only` is ingestor or emitter where the other does not read the setting.
 # The own settings of a client with `prefixes` may have one of them in front, and dashes for underscores.
 # A client that is `open` passes further settings on to its system.
+# Each setting is a field of its client's struct in generated/clientconfig. `kind` gives its type: text (the usual one; without
+# the blanks around it), verbatim, truth, choice (one of `choices`, or of the other spellings in `also`), or number, milliseconds
+# or seconds (from 1, or from `least`, to `most`). In a client or group that is read `by_name`, only a setting with a kind has a field.
 groups:
-  - {name: tls, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}, {name: tls_cert_file, file: true, doc: Own certificate; only with tls_key_file.}, {name: tls_key_file, file: true, doc: Key of the own certificate.}, {name: tls_hostname_verification_enabled, default: "true", doc: "false takes every certificate that an authority of tls_ca_file has signed, whatever host it names."}]}
+  - {name: tls, by_name: true, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}, {name: tls_cert_file, file: true, doc: Own certificate; only with tls_key_file.}, {name: tls_key_file, file: true, doc: Key of the own certificate.}, {name: tls_hostname_verification_enabled, default: "true", doc: "false takes every certificate that an authority of tls_ca_file has signed, whatever host it names."}]}
   - name: request
     settings:
       - {name: authorization, credential: true, doc: "Value of the header Authorization, such as Bearer and a token."}
@@ -21,10 +24,11 @@ groups:
       - {name: oauth_parameters, needs: [oauth_token_url], doc: "Further parameters of the request for a token, such as audience=orders&tenant=7."}
   - name: table
     settings:
-      - {name: missing_partition, default: fail, doc: "What becomes of a row that no partition takes: fail, or wait until one does."}
-  - {name: timeout, settings: [{name: timeout_ms, most: 2147483647, doc: Longest call in milliseconds.}]}
+      - {name: missing_partition, kind: choice, choices: [fail, wait], default: fail, doc: "What becomes of a row that no partition takes: fail, or wait until one does."}
+  - {name: timeout, settings: [{name: timeout_ms, kind: milliseconds, most: 2147483647, doc: Longest call in milliseconds.}]}
 clients:
   - type: KAFKA
+    by_name: true
     settings:
       - {name: bootstrap.servers, alias: metadata.broker.list, address: true, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
       - {name: auto.offset.reset, only: ingestor, doc: "Where a reader without an offset begins: earliest, latest or error. Without it, latest, which skips what the topic already holds; but a reader whose offset the topic no longer has goes on at the oldest record."}
@@ -78,14 +82,14 @@ clients:
       - {name: schema.directory, file: true, doc: "Directory of schemas named by id, such as 7.avsc, 8-order.proto or 9.json. They come before the registry."}
       - {name: use.schema.id, only: emitter, doc: "Emitters write the Confluent header with this id."}
       - {name: use.latest.version, only: emitter, doc: "With true, emitters write the Confluent header with the latest schema of the subject TOPIC-value."}
-  - {type: PULSAR, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, default: "false", doc: Accept any certificate.}, {name: token, credential: true, doc: Token of the login.}]}
+  - {type: PULSAR, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, kind: truth, default: "false", doc: Accept any certificate.}, {name: token, credential: true, doc: Token of the login.}]}
   - type: HTTP
     groups: [request, timeout, tls]
     settings:
       - {name: endpoint, url: true, query: true, required: true, doc: "Polled URL of a source, origin of a sink."}
-      - {name: method, only: ingestor, default: GET, doc: Method of a poll.}
-      - {name: body, only: ingestor, credential: true, doc: "Body of a poll. It is JSON, unless headers has a Content-Type."}
-      - {name: batch_format, only: emitter, default: lines, doc: "Body of a BATCH: lines of JSON, or a JSON array."}
+      - {name: method, only: ingestor, doc: "Method of a poll. Without it, GET, or POST where there is a body."}
+      - {name: body, kind: verbatim, only: ingestor, credential: true, doc: "Body of a poll. It is JSON, unless headers has a Content-Type."}
+      - {name: batch_format, kind: choice, choices: [lines, array], only: emitter, default: lines, doc: "Body of a BATCH: lines of JSON, or a JSON array."}
       - {name: fail_on_status, only: emitter, doc: "Statuses that fail the record of an emitter instead of being repeated, with commas between."}
       - {name: retry_on_status, only: emitter, doc: "Statuses that an emitter repeats instead of failing the record, with commas between."}
   - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, address: true, credential: true, required: true, doc: "Address and key of the project, https://key@host/number."}]}
@@ -98,10 +102,10 @@ clients:
       - {name: addr, url: true, required: true, doc: "Address, mqtt:// or mqtts://, with user:password@ for a login; TLS files make TLS obligatory too."}
       - {name: client_id, doc: "Identity of the subscriber; with INSTANCES above 1 it must contain {{instance}}. An emitter appends its own name."}
       - {name: emitter_client_id, only: emitter, doc: "Exact identity of an emitter. Such a client serves one emitter."}
-      - {name: read_retained, only: ingestor, default: "false", doc: "true gives a new subscription the retained messages that its topics already have."}
-      - {name: protocol_version, doc: "5 or 3.1.1. Without it, 5, and 3.1.1 where the broker refuses that."}
-      - {name: keep_alive_seconds, most: 65535, default: "30", doc: "Silence after which either side gives a connection up; at least 1."}
-      - {name: max_packet_bytes, only: emitter, most: 268435455, doc: "Largest packet that an emitter sends. A broker tells its own limit only in MQTT 5."}
+      - {name: read_retained, kind: truth, only: ingestor, default: "false", doc: "true gives a new subscription the retained messages that its topics already have."}
+      - {name: protocol_version, kind: choice, choices: ["5", 3.1.1], also: {"5.0": "5", "4": 3.1.1}, doc: "5 or 3.1.1. Without it, 5, and 3.1.1 where the broker refuses that."}
+      - {name: keep_alive_seconds, kind: seconds, most: 65535, default: "30", doc: "Silence after which either side gives a connection up; at least 1."}
+      - {name: max_packet_bytes, kind: number, only: emitter, most: 268435455, doc: "Largest packet that an emitter sends. A broker tells its own limit only in MQTT 5."}
   - type: NATS
     groups: [tls]
     settings:
@@ -110,7 +114,7 @@ clients:
       - {name: credentials, credential: true, doc: The content of such a file.}
       - {name: nkey_file, file: true, doc: File with the seed of a user's NKey.}
       - {name: nkey, credential: true, doc: Such a seed as text.}
-  - {type: ZEROMQ, settings: [{name: addr, url: true, required: true, doc: "tcp://host:port, with * for every interface of a bound socket; or ipc:// and a path in a folder of --client-files."}, {name: bind, default: "false", doc: Bind instead of connect.}]}
+  - {type: ZEROMQ, settings: [{name: addr, url: true, required: true, doc: "tcp://host:port, with * for every interface of a bound socket; or ipc:// and a path in a folder of --client-files."}, {name: bind, kind: truth, default: "false", doc: Bind instead of connect.}]}
   - {type: SQS, groups: [timeout, tls], settings: [{name: endpoint, url: true, required: true, doc: URL of the service.}, {name: region, default: us-east-1, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}, {name: session_token, credential: true, doc: Token of temporary keys.}]}
   - type: S3
     groups: [timeout, tls]
@@ -121,8 +125,8 @@ clients:
       - {name: access_key_id, credential: true, doc: Access key.}
       - {name: secret_access_key, credential: true, doc: Secret of the access key.}
       - {name: session_token, credential: true, doc: Token of a session.}
-      - {name: path_style_access, doc: "true puts the bucket into the path, false into the host name. Without it, true if there is an endpoint."}
-      - {name: allow_anonymous, default: "false", doc: "true sends requests unsigned if there is no access key."}
+      - {name: path_style_access, kind: truth, doc: "true puts the bucket into the path, false into the host name. Without it, true if there is an endpoint."}
+      - {name: allow_anonymous, kind: truth, default: "false", doc: "true sends requests unsigned if there is no access key."}
   - type: GCS
     groups: [timeout, tls]
     prefixes: [gcs.]
@@ -130,8 +134,8 @@ clients:
       - {name: service_path, alias: endpoint, default: "https://storage.googleapis.com", doc: URL of the service.}
       - {name: token, credential: true, doc: Access token.}
       - {name: credentials_json, credential: true, doc: "Key of a service account, as JSON or as that in Base64."}
-      - {name: no_auth, default: "false", doc: "true sends no credentials."}
-      - {name: allow_anonymous, default: "false", doc: "true sends no credentials if there are none."}
+      - {name: no_auth, kind: truth, default: "false", doc: "true sends no credentials."}
+      - {name: allow_anonymous, kind: truth, default: "false", doc: "true sends no credentials if there are none."}
   - type: AZURE_BLOB
     groups: [timeout, tls]
     prefixes: [azure., adls.]
@@ -157,12 +161,12 @@ clients:
       - {name: credential, credential: true, doc: "client_id:client_secret, with which tokens are fetched."}
       - {name: oauth2-server-uri, doc: "Where tokens are fetched; without it, /v1/oauth/tokens of the catalogue."}
       - {name: scope, default: catalog, doc: Scope of those tokens.}
-      - {name: rest.sigv4-enabled, default: "false", doc: "true signs requests with the keys of the S3 client, as Glue and S3 Tables demand."}
+      - {name: rest.sigv4-enabled, kind: truth, default: "false", doc: "true signs requests with the keys of the S3 client, as Glue and S3 Tables demand."}
       - {name: rest.signing-name, default: execute-api, doc: "Service of that signature, such as glue or s3tables."}
       - {name: rest.signing-region, doc: "Region of that signature; without it, that of the S3 client."}
-  - {type: CLICKHOUSE, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "URL of the HTTP interface, such as http://host:8123 or https://host:8443."}, {name: user, credential: true, doc: User.}, {name: password, credential: true, doc: Password.}, {name: database, doc: Database of a table whose name has none.}]}
+  - {type: CLICKHOUSE, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "URL of the HTTP interface, such as http://host:8123 or https://host:8443."}, {name: user, kind: verbatim, credential: true, doc: User.}, {name: password, kind: verbatim, credential: true, doc: Password.}, {name: database, doc: Database of a table whose name has none.}]}
   - {type: POSTGRES, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "postgres://user:password@host:5432/database, or host=… user=… dbname=…; sslmode as in libpq."}]}
   - {type: MYSQL, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "mysql://user:password@host:3306/database; ?ssl-mode=REQUIRED, ?require_ssl=true or TLS files make TLS obligatory."}]}
   - {type: MONGODB, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "mongodb://user:password@host:27017, or mongodb+srv://; ?tls=true or TLS files make TLS obligatory."}, {name: database, required: true, doc: Database of the collections.}]}
-  - {type: SYSLOG, groups: [tls], settings: [{name: protocol, required: true, doc: "udp, tcp or tls."}, {name: addr, url: true, required: true, doc: "host:port, at which an ingestor listens or to which an emitter sends."}, {name: max_message_size, most: 2147483647, default: "131072", doc: "Most bytes of a message; values above 16 MiB count as that."}, {name: framing, needs: [protocol, tcp, tls], doc: "octet-counting or non-transparent. Without it an ingestor takes both, and an emitter counts."}]}
-  - {type: WEBSOCKETS, groups: [request, timeout, tls], settings: [{name: endpoint, url: true, query: true, required: true, doc: "URL, ws:// or wss://."}, {name: heartbeat, credential: true, doc: A text that is sent again and again once the socket is open.}, {name: heartbeat_interval_ms, needs: [heartbeat], most: 2147483647, default: "25000", doc: Time between two of them.}, {name: heartbeat_answer, needs: [heartbeat], doc: A message with exactly this text is no record.}]}
+  - {type: SYSLOG, groups: [tls], settings: [{name: protocol, kind: choice, choices: [udp, tcp, tls], required: true, doc: "udp, tcp or tls."}, {name: addr, url: true, required: true, doc: "host:port, at which an ingestor listens or to which an emitter sends."}, {name: max_message_size, kind: number, most: 2147483647, default: "131072", doc: "Most bytes of a message; values above 16 MiB count as that."}, {name: framing, kind: choice, choices: [octet-counting, non-transparent], needs: [protocol, tcp, tls], doc: "octet-counting or non-transparent. Without it an ingestor takes both, and an emitter counts."}]}
+  - {type: WEBSOCKETS, groups: [request, timeout, tls], settings: [{name: endpoint, url: true, query: true, required: true, doc: "URL, ws:// or wss://."}, {name: heartbeat, kind: verbatim, credential: true, doc: A text that is sent again and again once the socket is open.}, {name: heartbeat_interval_ms, kind: milliseconds, needs: [heartbeat], most: 2147483647, default: "25000", doc: Time between two of them.}, {name: heartbeat_answer, kind: verbatim, needs: [heartbeat], doc: A message with exactly this text is no record.}]}

@@ -35,6 +35,7 @@ var guarded = []struct {
 	pattern   string
 	importers []string
 }{
+	{"runtime/connector/remote", []string{"runtime/connector/*", "runtime/codec/confluent"}},
 	{"runtime/connector/clienttls", []string{"runtime/connector/*", "runtime/codec/confluent", "controlplane", "cmd", "tools"}},
 	{"runtime/connector/pushed", []string{"runtime/connector/*"}},
 	{"runtime/connector/connectortest", nil},

@@ -42,4 +42,4 @@ sinks:
 groups:
   - {name: tls, settings: [{name: tls_ca_file, doc: Authorities.}]}
 clients:
-  - {type: MQTT, open: true, groups: [tls], settings: [{name: addr, required: true, doc: Address.}, {name: mode, default: fast, doc: Mode.}]}
+  - {type: MQTT, open: true, groups: [tls], settings: [{name: addr, required: true, doc: Address.}, {name: mode, kind: choice, choices: [fast, safe], default: fast, doc: Mode.}, {name: wait_ms, kind: milliseconds, most: 9, only: emitter, doc: Wait.}]}
