@@ -268,7 +268,7 @@ var (
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	kafkaSink = Sink{
-		Name: "KAFKA", Codec: CodecRequired, Values: false, Headers: true, Batched: false, Writes: []string{"write_key", "write_key_base64", "write_timestamp", "write_tombstone"},
+		Name: "KAFKA", Codec: CodecRequired, Values: false, Headers: true, Batched: false, Writes: []string{"write_key", "write_key_base64", "write_timestamp", "write_tombstone", "write_topic"},
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	pulsarSink = Sink{
@@ -292,7 +292,7 @@ var (
 		Modes: []string{"QOS 0", "QOS 1 ACK", "QOS 2 ACK"},
 	}
 	natsSink = Sink{
-		Name: "NATS", Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "NATS", Codec: CodecRequired, Values: false, Headers: true, Batched: false, Writes: []string{"write_topic"},
 		Modes: []string{"NO_ACK", "JETSTREAM ACK"},
 	}
 	zeroMQSink = Sink{

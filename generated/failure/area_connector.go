@@ -651,19 +651,22 @@ func (f *BrokerProtocol) WithCause(cause error) *BrokerProtocol {
 	return f
 }
 
-// InvalidTopic reports: MQTT does not allow a topic or a topic filter.
+// InvalidTopic reports: a broker does not allow a topic or a topic filter, or refuses a topic
+// that a row has computed.
 //
 // Code invalid_topic, class External.
 type InvalidTopic struct {
 	Topic string
 	// Reason: the rule it breaks, as a predicate.
 	Reason string
-	cause  error
+	// Kind: such as MQTT topic or NATS subject.
+	Kind  string
+	cause error
 }
 
 // Message gives the text of the failure itself.
 func (f *InvalidTopic) Message() string {
-	return "the MQTT topic '" + f.Topic + "' " + f.Reason
+	return "the " + f.Kind + " '" + f.Topic + "' " + f.Reason
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.
@@ -691,6 +694,7 @@ func (f *InvalidTopic) Fields() []Field {
 	return []Field{
 		{"Topic", f.Topic},
 		{"Reason", f.Reason},
+		{"Kind", f.Kind},
 	}
 }
 

@@ -1750,8 +1750,8 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassExternal,
 			Code:    CodeInvalidTopic,
-			Meaning: "MQTT does not allow a topic or a topic filter.",
-			Message: "the MQTT topic '{Topic}' {Reason}",
+			Meaning: "A broker does not allow a topic or a topic filter, or refuses a topic that a row has computed.",
+			Message: "the {Kind} '{Topic}' {Reason}",
 			Name:    "InvalidTopic",
 			New: func() Failure {
 				return &InvalidTopic{}

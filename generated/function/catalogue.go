@@ -230,7 +230,8 @@ const (
 	// WriteKeyBase64: sets the key of the emitted Kafka record to bytes that are given in standard
 	// Base64; null is no key.
 	WriteKeyBase64
-	// WriteTopic: sets the topic of the emitted MQTT message; null is the TOPIC of the emitter.
+	// WriteTopic: sets the Kafka or MQTT topic or the NATS subject of the emitted record; null is
+	// that of the emitter.
 	WriteTopic
 	// WriteRetain: lets the broker retain the emitted MQTT message when the argument is true.
 	WriteRetain

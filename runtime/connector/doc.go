@@ -24,6 +24,7 @@
 //   - Holdback applies ON QUIESCE for a source whose system does not, and Backlog passes its rest to a successor.
 //   - Package pushed is the whole source of a system that pushes messages, but for its protocol.
 //   - Window bounds the unconfirmed records of a sink, and Chunk those of one request.
+//   - Message.Topic is where a row goes, and Strays tells when a missing or forbidden topic is the fault of the row.
 //   - Identity lets a system know the repetition of a record.
 //
 // # Whose fault it is

@@ -11,7 +11,7 @@ sinks:
     codec: REQUIRED
     construction: FULL
     headers: true
-    writes: [write_key, write_key_base64, write_timestamp, write_tombstone]
+    writes: [write_key, write_key_base64, write_timestamp, write_tombstone, write_topic]
   - variant: PulsarSink
     name: PULSAR
     doc: A Pulsar topic.
@@ -65,6 +65,7 @@ sinks:
     codec: REQUIRED
     construction: FULL
     headers: true
+    writes: [write_topic]
   - variant: ZeroMQSink
     name: ZEROMQ
     doc: A PUSH socket of ZeroMQ.

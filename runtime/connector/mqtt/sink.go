@@ -106,11 +106,7 @@ func (s *sink) open(messages []connector.Message, outcomes []error) (some bool) 
 
 // target returns the topic of a message, and whether the broker is to retain it.
 func target(topic string, message *connector.Message) (_ string, retain bool) {
-	a := message.Attributes
-	if a != nil && a.HasTopic {
-		topic = a.Topic
-	}
-	return topic, a != nil && a.Retain
+	return message.Topic(topic), message.Attributes != nil && message.Attributes.Retain
 }
 
 // Connect makes sure of a connection. Its session is clean: the emitter sends an unconfirmed record as a new

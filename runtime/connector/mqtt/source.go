@@ -53,7 +53,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		return nil, err
 	}
 	if reason := filterFault(plan.Topic); reason != "" {
-		return nil, &failure.InvalidTopic{Topic: plan.Topic, Reason: reason}
+		return nil, connector.InvalidTopic("MQTT topic", plan.Topic, reason)
 	}
 	if plan.Instances > 1 && d.clientID != "" && !strings.Contains(d.clientID, connector.InstanceTemplate) {
 		return nil, connector.SettingsOf(config.Client).Invalid("client_id", "must contain {{instance}} for INSTANCES above 1")

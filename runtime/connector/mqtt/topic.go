@@ -3,12 +3,11 @@ package mqtt
 import (
 	"bytes"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
-	"nervix/generated/failure"
+	"nervix/runtime/connector"
 )
 
 // sharePrefix begins the filter of a shared subscription. The name of a group and a slash follow it.
@@ -17,8 +16,6 @@ const sharePrefix = "$share/"
 const (
 	// mostSlashes is Mosquitto's limit.
 	mostSlashes = 200
-	// shownBytes bounds a topic in a failure.
-	shownBytes = 200
 	// coveredLevels bounds the topics whose filters are listed: each level doubles them.
 	coveredLevels = 6
 )
@@ -62,11 +59,7 @@ func checkTopic(topic string, computed bool) error {
 	if reason == "" {
 		return nil
 	}
-	if len(topic) > shownBytes {
-		topic = topic[:shownBytes] + "…"
-	}
-	quoted := strconv.Quote(topic) // a row may have made it
-	return &failure.InvalidTopic{Topic: quoted[1 : len(quoted)-1], Reason: reason}
+	return connector.InvalidTopic("MQTT topic", topic, reason)
 }
 
 // filterFault is textFault for the topic filter of a source.
