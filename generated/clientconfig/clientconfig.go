@@ -256,24 +256,12 @@ func (c *MQTT) Fields() []Field {
 type NATS struct {
 	// Addr: Addresses, nats:// or tls://, with commas between; TLS files make TLS obligatory too.
 	Addr string
-	// CredentialsFile: File with the JWT and the seed of a user, as nsc writes it.
-	CredentialsFile string
-	// Credentials: The content of such a file.
-	Credentials string
-	// NKeyFile: File with the seed of a user's NKey.
-	NKeyFile string
-	// NKey: Such a seed as text.
-	NKey string
 }
 
 // Fields implements Struct.
 func (c *NATS) Fields() []Field {
 	fields := []Field{
 		{Name: "addr", Into: &c.Addr, Required: true},
-		{Name: "credentials_file", Into: &c.CredentialsFile},
-		{Name: "credentials", Into: &c.Credentials},
-		{Name: "nkey_file", Into: &c.NKeyFile},
-		{Name: "nkey", Into: &c.NKey},
 	}
 	return fields
 }

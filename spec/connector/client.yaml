@@ -107,9 +107,10 @@ clients:
       - {name: keep_alive_seconds, kind: seconds, most: 65535, default: "30", doc: "Silence after which either side gives a connection up; at least 1."}
       - {name: max_packet_bytes, kind: number, only: emitter, most: 268435455, doc: "Largest packet that an emitter sends. A broker tells its own limit only in MQTT 5."}
   - type: NATS
+    by_name: true
     groups: [tls]
     settings:
-      - {name: addr, url: true, required: true, doc: "Addresses, nats:// or tls://, with commas between; TLS files make TLS obligatory too."}
+      - {name: addr, kind: text, url: true, required: true, doc: "Addresses, nats:// or tls://, with commas between; TLS files make TLS obligatory too."}
       - {name: credentials_file, file: true, doc: "File with the JWT and the seed of a user, as nsc writes it."}
       - {name: credentials, credential: true, doc: The content of such a file.}
       - {name: nkey_file, file: true, doc: File with the seed of a user's NKey.}

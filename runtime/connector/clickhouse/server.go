@@ -6,16 +6,16 @@ import (
 	"context"
 	"errors"
 	"io"
-	"net"
 	"net/http"
 	"net/url"
 	"strings"
 	"time"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/connector/clienttls"
+	"nervix/runtime/connector/remote"
 	"nervix/runtime/connector/table"
 )
 
@@ -26,13 +26,15 @@ const (
 	mostAnswer = 16 << 20
 )
 
+var form = remote.Form{Setting: "addr", Plain: "http", Secure: "https", Example: "http://host:8123, that of the HTTP interface"}
+
 // server holds the checked settings of one client.
 type server struct {
 	address   url.URL // without a login
 	login     *url.Userinfo
 	database  string
 	timeout   time.Duration
-	transport *http.Transport
+	transport remote.HTTPClient
 }
 
 // Check implements connector.Check.
@@ -42,38 +44,27 @@ func Check(client *revision.Client, _ bool) error {
 }
 
 func newServer(client *revision.Client) (*server, error) {
+	var c clientconfig.ClickHouse
 	settings := connector.SettingsOf(client)
-	text, err := settings.Require("addr")
+	err := settings.Read(&c)
 	if err != nil {
 		return nil, err
 	}
-	address, err := url.Parse(text)
-	switch {
-	case err != nil || address.Hostname() == "" || address.Scheme != "http" && address.Scheme != "https":
-		return nil, settings.Invalid("addr", "is no address of the HTTP interface, such as http://host:8123 or https://host:8443")
-	case strings.ContainsAny(text, "?#") || strings.Contains(address.Path, "@"): // or an unescaped password
+	address, err := form.Address(settings, c.Addr)
+	if err != nil {
+		return nil, err
+	}
+	if strings.ContainsAny(c.Addr, "?#") || strings.Contains(address.Path, "@") { // or an unescaped password
 		return nil, settings.Invalid("addr", "must have no parameters; user, password and database are settings of the client")
-	case address.Scheme == "http" && clienttls.Given(settings, clienttls.Standard):
-		return nil, settings.Invalid("addr", "must start with https:// when TLS files are given")
 	}
-	options, err := table.OptionsOf(settings)
-	if err != nil {
-		return nil, err
-	}
-	secure, err := clienttls.Config(settings, clienttls.Standard)
-	if err != nil {
-		return nil, err
-	}
-	s := &server{address: *address, database: strings.TrimSpace(settings.Get("database")), timeout: cmp.Or(options.Timeout, table.DefaultTimeout)}
+	s := &server{address: *address.URL, database: c.Database, timeout: cmp.Or(c.Timeout, table.DefaultTimeout)}
 	password, _ := address.User.Password()
-	user, password := cmp.Or(settings.Get("user"), address.User.Username()), cmp.Or(settings.Get("password"), password)
+	user, password := cmp.Or(c.User, address.User.Username()), cmp.Or(c.Password, password)
 	if s.address.User = nil; user != "" || password != "" {
 		s.login = url.UserPassword(cmp.Or(user, "default"), password)
 	}
-	s.transport = &http.Transport{
-		Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: s.timeout}).DialContext, TLSClientConfig: secure,
-		TLSHandshakeTimeout: s.timeout, IdleConnTimeout: idleTimeout, MaxResponseHeaderBytes: 1 << 20,
-	}
+	s.transport = remote.NewHTTPClient(address.TLS, s.timeout)
+	s.transport.IdleConnTimeout = idleTimeout
 	return s, nil
 }
 
@@ -97,7 +88,7 @@ func (s *server) run(ctx context.Context, settings url.Values, statement, data [
 		request.SetBasicAuth(s.login.Username(), password)
 	}
 	var body []byte
-	answer, err := s.transport.RoundTrip(request)
+	answer, err := s.transport.Do(request)
 	if err == nil {
 		defer answer.Body.Close()
 		body, err = io.ReadAll(io.LimitReader(answer.Body, mostAnswer))

@@ -10,6 +10,7 @@ import (
 
 	"go.mongodb.org/mongo-driver/v2/x/mongo/driver/connstring"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/clienttls"
@@ -42,13 +43,13 @@ func Check(client *revision.Client, _ bool) error {
 
 // read checks the settings of a client without a look at the DNS. What the driver says of a wrong address would show it.
 func read(client *revision.Client) (a address, err error) {
+	var c clientconfig.MongoDB
 	settings := connector.SettingsOf(client)
-	if a.uri, err = settings.Require("addr"); err != nil {
+	err = settings.Read(&c)
+	if err != nil {
 		return a, err
 	}
-	if a.database, err = settings.Require("database"); err != nil {
-		return a, err
-	}
+	a = address{uri: c.Addr, database: c.Database, timeout: cmp.Or(c.Timeout, table.DefaultTimeout)}
 	if len(a.database) > 63 || strings.ContainsAny(a.database, "/\\. \"$\x00") {
 		return a, settings.Invalid("database", `must have at most 63 bytes, and no blank, /, \, ., " or $`)
 	}
@@ -82,12 +83,8 @@ func read(client *revision.Client) (a address, err error) {
 		return a, settings.Invalid("addr", "turns TLS off, but the client has TLS files")
 	}
 	if files || a.parsed.SSL || seeded && !off {
-		if a.tls, err = clienttls.Config(settings, clienttls.Standard); err != nil {
-			return a, err
-		}
+		a.tls, err = clienttls.Config(settings, clienttls.Standard)
 	}
-	options, err := table.OptionsOf(settings)
-	a.timeout = cmp.Or(options.Timeout, table.DefaultTimeout)
 	return a, err
 }
 

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"nervix/runtime/connector/remote"
 	"nervix/runtime/net/direct"
 )
 
@@ -75,11 +76,7 @@ func (d *dialer) dial(ctx context.Context, s session) (c *connection, err error)
 // attempt connects with one version. again tells that the broker may speak another.
 func (d *dialer) attempt(ctx context.Context, s session, v version) (_ *connection, again bool, err error) {
 	c := &connection{version: v, keepAlive: d.keepAlive, window: mostInFlight, maxPacket: d.maxPacket, maxQoS: 2}
-	if d.tls != nil {
-		c.socket, err = (&tls.Dialer{Config: d.tls}).DialContext(ctx, "tcp", d.address)
-	} else {
-		c.socket, err = (&net.Dialer{}).DialContext(ctx, "tcp", d.address)
-	}
+	c.socket, err = remote.Dial(ctx, "tcp", d.address, d.tls, 0)
 	if err != nil {
 		return nil, false, err
 	}

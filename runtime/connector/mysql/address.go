@@ -16,11 +16,7 @@ import (
 )
 
 // configure checks the settings of a client. No failure repeats a part of addr.
-func configure(settings connector.Settings) (*mysql.Config, error) {
-	address, err := settings.Require("addr")
-	if err != nil {
-		return nil, err
-	}
+func configure(settings connector.Settings, address string) (*mysql.Config, error) {
 	parsed, err := url.Parse(address)
 	if err != nil || (parsed.Scheme != "mysql" && parsed.Scheme != "mariadb") || parsed.Hostname() == "" ||
 		parsed.Fragment != "" || strings.Contains(parsed.EscapedPath(), "@") { // an unescaped password

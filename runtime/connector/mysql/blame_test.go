@@ -97,7 +97,7 @@ func TestAddressesAsHostsPrintThem(t *testing.T) {
 		"ssl-mode=VERIFY_CA": "obligatory checked", "ssl_mode=VERIFY_IDENTITY": "obligatory checked named", "sslaccept=strict": "obligatory checked named",
 		"tls=true": "obligatory checked named",
 	} {
-		config, err := configure(connector.SettingsOf(&revision.Client{Settings: []revision.Setting{{Key: "addr", Value: "mysql://u@h/db?" + query}}}))
+		config, err := configure(connector.Settings{}, "mysql://u@h/db?"+query)
 		require.NoError(t, err, query)
 		var got []string
 		if tls := config.TLS; tls != nil {

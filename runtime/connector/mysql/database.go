@@ -13,6 +13,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/go-sql-driver/mysql"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
@@ -115,12 +116,13 @@ func Check(client *revision.Client, _ bool) error {
 }
 
 func read(settings connector.Settings) (*mysql.Config, table.Options, error) {
-	config, err := configure(settings)
+	var c clientconfig.MySQL
+	err := settings.Read(&c)
 	if err != nil {
 		return nil, table.Options{}, err
 	}
-	options, err := table.OptionsOf(settings)
-	return config, options, err
+	config, err := configure(settings, c.Addr)
+	return config, table.Options{Timeout: c.Timeout, AwaitsPartition: c.MissingPartition == "wait"}, err
 }
 
 func (d *database) Prepare(ctx context.Context) (transactional bool, err error) {

@@ -199,7 +199,7 @@ func TestWrongSettingsAreNamedAndNotShown(t *testing.T) {
 		{Key: "addr", Value: "mysql://u@h/d?hunter2=true"}:                   "has a parameter other than",
 		{Key: "addr", Value: "mysql://u@h/d?require_ssl=hunter2"}:            "has a parameter other than",
 		{Key: "addr", Value: "mysql://h/d?require_ssl=false&verify_ca=true"}: "has require_ssl=false",
-		{Key: "timeout_ms", Value: "0"}:                                      "must be a number from 1",
+		{Key: "timeout_ms", Value: "0"}:                                      "must be a whole number from 1",
 	} {
 		client := &revision.Client{Name: "c", Settings: []revision.Setting{{Key: "addr", Value: "mysql://h/d"}, setting}}
 		_, err := Open(t.Context(), connector.SinkConfig{Sink: &revision.MySQLSink{Table: "t"}, Client: client})

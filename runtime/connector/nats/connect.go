@@ -3,18 +3,18 @@ package nats
 import (
 	"context"
 	"net"
-	"net/url"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/nats-io/nats.go"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/driver"
-	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/clienttls"
+	"nervix/runtime/connector/remote"
 )
 
 // Name is the system under which the connector is registered.
@@ -26,6 +26,8 @@ const (
 	// A connection is lost when a ping is due while so many have no answer. The client library's own values take six minutes.
 	pingInterval, unansweredPings = 5 * time.Second, 2
 )
+
+var form = remote.Form{Setting: "addr", Plain: "nats", Secure: "tls", Bare: true, Example: "nats://host:4222"}
 
 // System offers sources and sinks for NATS. The clients of sources also get the given options, such as a dialer.
 func System(options ...nats.Option) connector.System {
@@ -50,18 +52,17 @@ type dialer struct {
 
 // newDialer checks the settings of a client; name shows on the server.
 func newDialer(client *revision.Client, name string, retry revision.Retry, notices *connector.Notices) (*dialer, error) {
-	if client == nil {
-		return nil, &failure.Internal{Detail: "a NATS connector has no client"}
-	}
+	var c clientconfig.NATS
 	settings := connector.SettingsOf(client)
-	address, err := settings.Require("addr")
+	err := settings.Read(&c)
 	if err != nil {
 		return nil, err
 	}
-	if err := checkAddresses(settings, address, notices); err != nil {
+	err = checkAddresses(settings, c.Addr, notices)
+	if err != nil {
 		return nil, err
 	}
-	d := &dialer{address: address, retry: retry}
+	d := &dialer{address: c.Addr, retry: retry}
 	d.options = []nats.Option{
 		nats.Name(name), nats.Timeout(dialTimeout), nats.MaxReconnects(-1), nats.CustomReconnectDelay(d.delay),
 		nats.PingInterval(pingInterval), nats.MaxPingsOutstanding(unansweredPings),
@@ -94,15 +95,9 @@ func checkAddresses(settings connector.Settings, list string, notices *connector
 		if address == "" {
 			continue
 		}
-		if !strings.Contains(address, "://") {
-			address = "nats://" + address
-		}
-		parsed, err := url.Parse(address)
-		switch {
-		case err != nil || parsed.Hostname() == "":
-			return settings.Invalid("addr", "is no list of addresses such as nats://host:4222")
-		case parsed.Scheme != "nats" && parsed.Scheme != "tls":
-			return settings.Invalid("addr", "must begin with nats:// or tls://")
+		parsed, err := form.URL(settings, address)
+		if err != nil {
+			return err
 		}
 		if query, sound := connector.QueryOf(parsed); sound {
 			settings.WithQuery(query, nil, notices)
@@ -137,7 +132,7 @@ type line struct {
 
 // Dial implements nats.CustomDialer.
 func (l *line) Dial(network, address string) (net.Conn, error) {
-	socket, err := (&net.Dialer{Timeout: dialTimeout}).DialContext(l.ctx, network, address)
+	socket, err := remote.Dial(l.ctx, network, address, nil, dialTimeout)
 	if err != nil {
 		return nil, err
 	}

@@ -35,11 +35,7 @@ var (
 )
 
 // configure checks the settings of a client; name shows in pg_stat_activity. No failure repeats a part of addr.
-func configure(settings connector.Settings, name string) (*pgconn.Config, error) {
-	address, err := settings.Require("addr")
-	if err != nil {
-		return nil, err
-	}
+func configure(settings connector.Settings, address, name string) (*pgconn.Config, error) {
 	given, understood := parameters(address)
 	if !understood {
 		return nil, settings.Invalid("addr", "is neither postgres://user:password@host:5432/database nor host=… user=… dbname=…")

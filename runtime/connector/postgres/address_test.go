@@ -8,13 +8,12 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/connector"
 	"nervix/runtime/connector/table/tabletest"
 	"nervix/runtime/net/certificate/certificatetest"
 )
 
-func settingsOf(address string, more ...revision.Setting) connector.Settings {
-	return connector.SettingsOf(&revision.Client{Name: "c", Settings: append(more, revision.Setting{Key: "addr", Value: address})})
+func clientOf(address string, more ...revision.Setting) *revision.Client {
+	return &revision.Client{Name: "c", Settings: append(more, revision.Setting{Key: "addr", Value: address})}
 }
 
 func TestAddressesOweNothingToTheEnvironment(t *testing.T) {
@@ -28,7 +27,7 @@ func TestAddressesOweNothingToTheEnvironment(t *testing.T) {
 		"postgres://u@h?options=-c%20a%3D+1":                    "h 5432 u// -c a=+1 1",
 		"  Host = h\r\nuser=u password='a \\'b\\\\' dbname=d\n": `h 5432 u/a 'b\/d  1`,
 	} {
-		config, err := configure(settingsOf(address), "name")
+		config, _, err := read(clientOf(address), "name")
 		require.NoError(t, err, address)
 		require.Equal(t, want, fmt.Sprintf("%s %d %s/%s/%s %s %d",
 			config.Host, config.Port, config.User, config.Password, config.Database, config.RuntimeParams["options"], len(config.Fallbacks)))
@@ -49,7 +48,7 @@ func TestWrongAddressesAreNamedAndNotShown(t *testing.T) {
 		"host=h user=u port=hunter2":            "has a wrong value for port",
 		"postgres://u:hunter2@h?sslmode=prefer": "allows plain text",
 	} {
-		_, err := configure(settingsOf(address, tabletest.Trusting(certificates)), "name")
+		_, _, err := read(clientOf(address, tabletest.Trusting(certificates)), "name")
 		require.ErrorIs(t, err, failure.CodeConnectorSetting, address)
 		require.ErrorContains(t, err, want)
 		require.NotContains(t, err.Error(), "hunter2")

@@ -9,6 +9,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
@@ -56,13 +57,14 @@ func Check(client *revision.Client, _ bool) error {
 }
 
 func read(client *revision.Client, name string) (*pgconn.Config, table.Options, error) {
+	var c clientconfig.Postgres
 	settings := connector.SettingsOf(client)
-	config, err := configure(settings, name)
+	err := settings.Read(&c)
 	if err != nil {
 		return nil, table.Options{}, err
 	}
-	options, err := table.OptionsOf(settings)
-	return config, options, err
+	config, err := configure(settings, c.Addr, name)
+	return config, table.Options{Timeout: c.Timeout, AwaitsPartition: c.MissingPartition == "wait"}, err
 }
 
 // Open checks the client and prepares a sink. It does not connect.

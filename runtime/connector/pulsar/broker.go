@@ -12,10 +12,11 @@ import (
 
 	"github.com/apache/pulsar-client-go/pulsar"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/clienttls"
-	"nervix/runtime/connector/table"
+	"nervix/runtime/connector/remote"
 )
 
 // defaultTimeout bounds a call where the client has no timeout_ms.
@@ -52,40 +53,33 @@ func Rules() connector.Rules {
 }
 
 func newBroker(client *revision.Client, notices *connector.Notices) (*broker, error) {
+	var c clientconfig.Pulsar
 	settings := connector.SettingsOf(client)
-	text := func(setting string) string { return strings.TrimSpace(settings.Get(setting)) }
-	address, err := settings.Require("addr")
+	err := settings.Read(&c)
 	if err != nil {
 		return nil, err
 	}
-	b := &broker{namespace: cmp.Or(text("namespace"), "public/default")}
-	if !b.locate(address) {
+	b := &broker{namespace: c.Namespace, timeout: cmp.Or(c.Timeout, defaultTimeout)}
+	if !b.locate(c.Addr) {
 		return nil, settings.Invalid("addr", "is no address such as pulsar://host:6650 or pulsar+ssl://a:6651,b:6651, without a login and parameters")
 	}
 	if !namespaceName.MatchString(b.namespace) {
 		return nil, settings.Invalid("namespace", "is no name such as tenant/namespace")
 	}
-	options, err := table.OptionsOf(settings)
-	if b.timeout = cmp.Or(options.Timeout, defaultTimeout); err != nil {
-		return nil, err
-	}
 	if b.scheme == "pulsar+ssl" {
 		b.tls, err = clienttls.Config(settings, clienttls.Standard)
-	} else if text("tls_ca_file")+text("tls_cert_file")+text("tls_key_file") != "" {
+	} else if strings.TrimSpace(settings.Get("tls_ca_file")+settings.Get("tls_cert_file")+settings.Get("tls_key_file")) != "" {
 		err = settings.Invalid("addr", "must start with pulsar+ssl:// when TLS files are given")
 	}
 	if err != nil {
 		return nil, err
 	}
-	switch insecure := strings.ToLower(text("tls_allow_insecure_connection")); {
-	case insecure != "" && insecure != "true" && insecure != "false":
-		return nil, settings.Invalid("tls_allow_insecure_connection", "must be true or false")
-	case insecure == "true" && b.tls != nil:
+	if c.TLSAllowInsecureConnection && b.tls != nil {
 		clienttls.WithoutVerification(b.tls)
 		notices.Warn("tls", "tls_allow_insecure_connection is true, so anybody can pose as the broker")
 	}
-	if token := text("token"); token != "" {
-		b.login = pulsar.NewAuthenticationToken(token)
+	if c.Token != "" {
+		b.login = pulsar.NewAuthenticationToken(c.Token)
 	} else if b.tls != nil && len(b.tls.Certificates) > 0 {
 		b.login = pulsar.NewAuthenticationFromTLSCertSupplier(func() (*tls.Certificate, error) { return &b.tls.Certificates[0], nil })
 	}
@@ -120,14 +114,10 @@ func (b *broker) fullName(topic string) string {
 
 // reach tries the hosts until one takes a connection. The library would try for its whole timeout, and then not say why.
 func (b *broker) reach(ctx context.Context) (err error) {
-	dialer := &net.Dialer{Timeout: b.timeout}
-	dial := dialer.DialContext
-	if b.tls != nil {
-		dial = (&tls.Dialer{NetDialer: dialer, Config: b.tls}).DialContext
-	}
 	for _, host := range b.hosts {
 		var conn net.Conn
-		if conn, err = dial(ctx, "tcp", host); err == nil {
+		conn, err = remote.Dial(ctx, "tcp", host, b.tls, b.timeout)
+		if err == nil {
 			_ = conn.Close() // nothing was sent
 			break
 		}

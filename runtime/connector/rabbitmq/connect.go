@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
-	"net"
 	"net/url"
 	"regexp"
 	"strconv"
@@ -14,10 +13,11 @@ import (
 
 	amqp "github.com/rabbitmq/amqp091-go"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/connector/clienttls"
+	"nervix/runtime/connector/remote"
 )
 
 const (
@@ -33,9 +33,11 @@ const (
 	queueGone = "the queue is gone, or its node of the broker is away; if it was deleted, was auto-delete or was not durable, the messages that it held are missing"
 )
 
-// protecting are the parameters of an address that it would be unsafe to go on without. Those of files would pass by the
-// guard of client files.
-var protecting = regexp.MustCompile(`(?i)file$|^(verify|auth_mechanism|server_name|ssl|tls)`)
+var form = remote.Form{
+	Setting: "addr", Plain: "amqp", Secure: "amqps", Port: "5672", SecurePort: "5671", Example: "amqp://user:password@host:5672/vhost",
+	// Parameters that name files would pass by the guard of client files.
+	Protecting: regexp.MustCompile(`(?i)file$|^(verify|auth_mechanism|server_name|ssl|tls)`),
+}
 
 // dialer holds the checked settings of one client.
 type dialer struct {
@@ -60,35 +62,20 @@ func Rules() connector.Rules {
 	}}
 }
 
-// newDialer checks the settings of a client. What url.Parse says of a wrong address would show its password.
+// newDialer checks the settings of a client.
 func newDialer(client *revision.Client, notices *connector.Notices) (*dialer, error) {
+	var c clientconfig.RabbitMQ
 	settings := connector.SettingsOf(client)
-	address, err := settings.Require("addr")
+	err := settings.Read(&c)
 	if err != nil {
 		return nil, err
 	}
-	parsed, err := url.Parse(address)
-	var query url.Values
-	sound := err == nil
-	if sound {
-		query, sound = connector.QueryOf(parsed)
+	address, err := form.Address(settings, c.Addr)
+	if err != nil {
+		return nil, err
 	}
-	if !sound || parsed.Hostname() == "" || parsed.Scheme != "amqp" && parsed.Scheme != "amqps" {
-		return nil, settings.Invalid("addr", "is no address such as amqp://user:password@host:5672/vhost")
-	}
-	for name := range query {
-		if protecting.MatchString(name) {
-			return nil, settings.Invalid("addr", "has a parameter for a login or for TLS; write amqps://user:password@host and the settings of TLS instead")
-		}
-	}
-	settings = settings.WithQuery(query, nil, notices)
-	d, port := &dialer{vhost: cmp.Or(strings.TrimPrefix(parsed.Path, "/"), "/"), login: parsed.User}, "5672"
-	if parsed.Scheme == "amqps" || clienttls.Given(settings, clienttls.Standard) {
-		port = "5671"
-		d.tls, err = clienttls.Config(settings, clienttls.Standard)
-	}
-	d.address = net.JoinHostPort(parsed.Hostname(), cmp.Or(parsed.Port(), port))
-	return d, err
+	settings.WithQuery(address.Query(), nil, notices)
+	return &dialer{address: address.Target, vhost: cmp.Or(strings.TrimPrefix(address.Path, "/"), "/"), tls: address.TLS, login: address.User}, nil
 }
 
 // logins returns the mechanisms in the order of preference. The library wipes them after their use.
@@ -118,19 +105,11 @@ type line struct {
 func (d *dialer) dial(ctx context.Context, name string, prepare func(*line) error) (*line, error) {
 	ctx, cancel := context.WithTimeout(ctx, silence)
 	defer cancel()
-	dial := new(net.Dialer).DialContext
-	if d.tls != nil {
-		dial = (&tls.Dialer{Config: d.tls}).DialContext
-	}
-	stream, err := dial(ctx, "tcp", d.address)
+	stream, err := remote.Dial(ctx, "tcp", d.address, d.tls, 0)
 	if err != nil {
 		return nil, err
 	}
-	socket := stream
-	if secure, is := stream.(*tls.Conn); is {
-		socket = secure.NetConn() // the farewell of TLS could wait
-	}
-	l := &line{cut: func() { _ = socket.Close() }}
+	l := &line{cut: func() { _ = remote.Socket(stream).Close() }}
 	defer context.AfterFunc(ctx, l.cut)()
 	l.conn, err = amqp.Open(stream, amqp.Config{
 		SASL: d.logins(), Vhost: d.vhost, Heartbeat: heartbeat, Locale: "en_US", Properties: amqp.Table{"product": "nervix", "connection_name": name},

@@ -1,7 +1,6 @@
 package redis
 
 import (
-	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -13,11 +12,12 @@ import (
 
 	"github.com/gomodule/redigo/redis"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/connector/clienttls"
+	"nervix/runtime/connector/remote"
 )
 
 // Name is the system under which the connector is registered.
@@ -29,8 +29,10 @@ const silence = 15 * time.Second
 // database is the path of an address. Only streams belong to a database.
 var database = regexp.MustCompile(`^/?\d*$`)
 
-// protecting are the parameters of an address that it would be unsafe to go on without.
-var protecting = regexp.MustCompile(`(?i)^(user|pass|ssl|tls)`)
+var form = remote.Form{
+	Setting: "addr", Plain: "redis", Secure: "rediss", Port: "6379", SecurePort: "6379", Bare: true, Example: "redis://user:password@host:6379",
+	Fits: func(address *url.URL) bool { return database.MatchString(address.Path) }, Protecting: regexp.MustCompile(`(?i)^(user|pass|ssl|tls)`),
+}
 
 // System offers sources and sinks for Redis.
 func System() connector.System {
@@ -55,52 +57,30 @@ type dialer struct {
 	streams  bool
 }
 
-// newDialer checks the settings of a client. What url.Parse says of a wrong address would show its password.
+// newDialer checks the settings of a client.
 func newDialer(client *revision.Client, silence time.Duration, notices *connector.Notices) (*dialer, error) {
-	if client == nil {
-		return nil, &failure.Internal{Detail: "a Redis connector has no client"}
-	}
+	var c clientconfig.Redis
 	settings := connector.SettingsOf(client)
-	address, err := settings.Require("addr")
+	err := settings.Read(&c)
 	if err != nil {
 		return nil, err
 	}
-	if !strings.Contains(address, "://") {
-		address = "redis://" + address
+	address, err := form.Address(settings, c.Addr)
+	if err != nil {
+		return nil, err
 	}
-	parsed, err := url.Parse(address)
-	var query url.Values
-	sound := err == nil
-	if sound {
-		query, sound = connector.QueryOf(parsed)
-	}
-	switch {
-	case !sound || parsed.Hostname() == "" || !database.MatchString(parsed.Path):
-		return nil, settings.Invalid("addr", "is no address such as redis://user:password@host:6379")
-	case parsed.Scheme != "redis" && parsed.Scheme != "rediss":
-		return nil, settings.Invalid("addr", "must begin with redis:// or rediss://")
-	}
-	for name := range query {
-		if protecting.MatchString(name) {
-			return nil, settings.Invalid("addr", "has a parameter for a login or for TLS; write rediss://user:password@host instead")
-		}
-	}
-	settings = settings.WithQuery(query, nil, notices)
-	d := &dialer{address: net.JoinHostPort(parsed.Hostname(), cmp.Or(parsed.Port(), "6379")), silence: silence}
-	d.database = strings.TrimLeft(parsed.Path, "/0")
+	settings.WithQuery(address.Query(), nil, notices)
+	d := &dialer{address: address.Target, tls: address.TLS, database: strings.TrimLeft(address.Path, "/0"), silence: silence}
 	// As for redis-cli, one word alone is the password of the default user, and a colon makes the first word a user.
-	user := parsed.User.Username()
-	password, colon := parsed.User.Password()
+	user := address.User.Username()
+	password, colon := address.User.Password()
 	switch {
 	case user != "" && colon:
 		d.login = []any{user, password}
 	case user+password != "":
 		d.login = []any{user + password}
 	}
-	if parsed.Scheme == "rediss" || clienttls.Given(settings, clienttls.Standard) {
-		d.tls, err = clienttls.Config(settings, clienttls.Standard)
-	}
-	return d, err
+	return d, nil
 }
 
 // connection is one that has logged in.
@@ -132,20 +112,12 @@ func (s *checkedSocket) Read(into []byte) (int, error) {
 
 // dial connects and logs in. The context ends the attempt, not the connection.
 func (d *dialer) dial(ctx context.Context) (*connection, error) {
-	plain := &net.Dialer{Timeout: d.silence}
-	dial := plain.DialContext
-	if d.tls != nil {
-		dial = (&tls.Dialer{NetDialer: plain, Config: d.tls}).DialContext
-	}
-	socket, err := dial(ctx, "tcp", d.address)
+	socket, err := remote.Dial(ctx, "tcp", d.address, d.tls, d.silence)
 	if err != nil {
 		return nil, err
 	}
 	c := &connection{Conn: redis.NewConn(&checkedSocket{Conn: socket}, d.silence, d.silence), socket: socket}
-	if secure, is := socket.(*tls.Conn); is {
-		socket = secure.NetConn() // the farewell of TLS could wait
-	}
-	c.cut = func() { _ = socket.Close() }
+	c.cut = func() { _ = remote.Socket(socket).Close() }
 	defer context.AfterFunc(ctx, c.cut)()
 	if len(d.login) > 0 {
 		if _, err := c.Do("AUTH", d.login...); err != nil {

@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/url"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"nervix/runtime/connector"
@@ -63,6 +64,13 @@ func (f Form) URL(settings connector.Settings, text string) (*url.URL, error) {
 		}
 	}
 	return parsed, nil
+}
+
+// HostOf returns the host of an address that is only host:port, and whether it is one. The host may be empty.
+func HostOf(address string) (host string, fits bool) {
+	host, port, err := net.SplitHostPort(address)
+	number, _ := strconv.ParseUint(port, 10, 64)
+	return host, err == nil && number > 0 && number <= 65535 && !strings.ContainsAny(host, "/@")
 }
 
 // Address is URL with the TLS that the scheme and the settings ask for.

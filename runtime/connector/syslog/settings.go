@@ -2,17 +2,15 @@ package syslog
 
 import (
 	"crypto/tls"
-	"net"
-	"strconv"
-	"strings"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/clienttls"
+	"nervix/runtime/connector/remote"
 )
 
 const (
-	usualMessage = 128 << 10
 	// largestMessage bounds max_message_size: each connection of a listener may hold one.
 	largestMessage = 16 << 20
 	// largestDatagram is what UDP carries over IPv4.
@@ -38,47 +36,28 @@ type peer struct {
 	largest          int
 }
 
-func peerOf(client *revision.Client, listens bool) (_ *peer, err error) {
+func peerOf(client *revision.Client, listens bool) (*peer, error) {
+	var c clientconfig.Syslog
 	settings := connector.SettingsOf(client)
-	p := &peer{largest: usualMessage}
-	if p.address, err = settings.Require("addr"); err != nil {
-		return nil, err
-	}
-	host, port, err := net.SplitHostPort(p.address)
-	if number, _ := strconv.ParseUint(port, 10, 64); err != nil || number == 0 || number > 65535 || strings.ContainsAny(host, "/@") || host == "" && !listens {
-		return nil, settings.Invalid("addr", "is no address such as 127.0.0.1:514")
-	}
-	protocol, err := settings.Require("protocol")
+	err := settings.Read(&c)
 	if err != nil {
 		return nil, err
 	}
-	switch p.network = strings.ToLower(protocol); p.network {
-	case "tls":
+	host, fits := remote.HostOf(c.Addr)
+	if !fits || host == "" && !listens {
+		return nil, settings.Invalid("addr", "is no address such as 127.0.0.1:514")
+	}
+	p := &peer{network: c.Protocol, address: c.Addr, framing: framings[c.Framing], largest: min(c.MaxMessageSize, largestMessage)}
+	if c.Protocol == "tls" {
 		p.network = "tcp"
-		if p.tls, err = clienttls.Config(settings, clienttls.Standard); err != nil {
-			return nil, err
-		}
-		if _, err := settings.Require(clienttls.Standard.CertificateFile); listens && err != nil {
-			return nil, err
-		}
-	case "udp", "tcp":
-		if clienttls.Given(settings, clienttls.Standard) {
-			return nil, settings.Invalid("protocol", "must be tls when TLS files are given")
-		}
-	default:
-		return nil, settings.Invalid("protocol", "must be udp, tcp or tls")
+		p.tls, err = clienttls.Config(settings, clienttls.Standard)
+	} else if clienttls.Given(settings, clienttls.Standard) {
+		err = settings.Invalid("protocol", "must be tls when TLS files are given")
 	}
-	var known bool
-	if p.framing, known = framings[strings.ToLower(strings.TrimSpace(settings.Get("framing")))]; !known {
-		return nil, settings.Invalid("framing", "must be octet-counting or non-transparent")
+	if err == nil && p.tls != nil && listens {
+		_, err = settings.Require(clienttls.Standard.CertificateFile)
 	}
-	if text := strings.TrimSpace(settings.Get("max_message_size")); text != "" {
-		if p.largest, err = strconv.Atoi(text); err != nil || p.largest <= 0 {
-			return nil, settings.Invalid("max_message_size", "must be a whole number above 0")
-		}
-	}
-	p.largest = min(p.largest, largestMessage)
-	return p, nil
+	return p, err
 }
 
 // CheckSource implements connector.Check.

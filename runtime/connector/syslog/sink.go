@@ -3,7 +3,6 @@ package syslog
 import (
 	"bytes"
 	"context"
-	"crypto/tls"
 	"errors"
 	"io"
 	"net"
@@ -16,6 +15,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/remote"
 )
 
 const (
@@ -132,20 +132,11 @@ func (s *sink) Connect(ctx context.Context) error {
 			return nil
 		}
 	}
-	plain := &net.Dialer{Timeout: silence}
-	dial := plain.DialContext
-	if s.tls != nil {
-		dial = (&tls.Dialer{NetDialer: plain, Config: s.tls}).DialContext
-	}
-	conn, err := dial(ctx, s.network, s.address)
+	conn, err := remote.Dial(ctx, s.network, s.address, s.tls, silence)
 	if err != nil {
 		return err
 	}
-	socket := conn
-	if secure, is := conn.(*tls.Conn); is {
-		socket = secure.NetConn() // the farewell of TLS could wait
-	}
-	l := &line{Conn: conn, cut: func() { _ = socket.Close() }}
+	l := &line{Conn: conn, cut: func() { _ = remote.Socket(conn).Close() }}
 	if s.line = l; s.network == "udp" {
 		return nil
 	}

@@ -3,30 +3,27 @@ package web
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
 	"maps"
-	"math"
-	"net"
 	"net/http"
 	"net/url"
 	"strconv"
 	"strings"
 	"time"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
-	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/connector/clienttls"
+	"nervix/runtime/connector/remote"
 	"nervix/runtime/net/httprule"
 )
 
 const (
 	defaultTimeout = 30 * time.Second
-	// idleTimeout is short, so that a request seldom crosses the close of a server that keeps connections for seconds.
-	idleTimeout = 4 * time.Second
 	// longestDelay bounds what Retry-After can ask for.
 	longestDelay = time.Hour
 	// mostHeader bounds the header of an answer.
@@ -44,64 +41,27 @@ type client struct {
 	endpoint  *url.URL
 	header    http.Header
 	timeout   time.Duration
-	transport *http.Transport
+	secure    *tls.Config // nil without TLS
+	transport remote.HTTPClient
 	grant     *grant // nil without OAuth
+	body      string // of a poll
 }
 
-// newClient reads the settings of a client whose endpoint stands in a setting, with one of two schemes.
-func newClient(declared *revision.Client, setting, plain, secure string) (*client, error) {
-	c := &client{settings: connector.SettingsOf(declared), header: http.Header{"User-Agent": {"nervix"}}}
-	address, err := c.settings.Require(setting)
+// newClient checks the address of a client and what its requests carry.
+func newClient(settings connector.Settings, form remote.Form, text string, request *clientconfig.RequestGroup, timeout time.Duration) (*client, error) {
+	address, err := form.Address(settings, text)
 	if err != nil {
 		return nil, err
 	}
-	if c.endpoint, err = url.Parse(address); err != nil || c.endpoint.Hostname() == "" || c.endpoint.Scheme != plain && c.endpoint.Scheme != secure {
-		return nil, c.settings.Invalid(setting, "must be a URL that starts with "+plain+":// or "+secure+"://")
-	}
+	c := &client{settings: settings, endpoint: address.URL, secure: address.TLS, header: http.Header{"User-Agent": {"nervix"}}, timeout: cmp.Or(timeout, defaultTimeout)}
 	c.endpoint.RawQuery = escape(c.endpoint.RawQuery)
-	if c.endpoint.Scheme == plain && clienttls.Given(c.settings, clienttls.Standard) {
-		return nil, c.settings.Invalid(setting, "must start with "+secure+":// when TLS files are given")
-	}
-	if c.timeout, err = c.milliseconds("timeout_ms", defaultTimeout); err != nil {
-		return nil, err
-	}
-	if err := c.addHeaders(); err != nil {
-		return nil, err
-	}
-	if err := c.authorize(); err != nil {
-		return nil, err
-	}
-	if err := c.readGrant(); err != nil {
-		return nil, err
-	}
-	config, err := clienttls.Config(c.settings, clienttls.Standard)
-	if err != nil {
-		return nil, err
-	}
-	// A dial goes on after its request has ended, so it has bounds of its own.
-	c.transport = &http.Transport{
-		Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: c.timeout}).DialContext, TLSClientConfig: config,
-		TLSHandshakeTimeout: c.timeout, IdleConnTimeout: idleTimeout, MaxResponseHeaderBytes: mostHeader,
-	}
-	return c, nil
-}
-
-func (c *client) text(setting string) string { return strings.TrimSpace(c.settings.Get(setting)) }
-
-func (c *client) milliseconds(setting string, usual time.Duration) (time.Duration, error) {
-	if c.text(setting) == "" {
-		return usual, nil
-	}
-	count, err := strconv.ParseInt(c.text(setting), 10, 32)
-	if err != nil || count <= 0 {
-		return 0, c.settings.Invalid(setting, "must be a whole number from 1 to "+strconv.Itoa(math.MaxInt32))
-	}
-	return time.Duration(count) * time.Millisecond, nil
+	c.transport = remote.NewHTTPClient(address.TLS, c.timeout)
+	return c, cmp.Or(c.addHeaders(request.Headers), c.authorize(request.Authorization), c.readGrant(request))
 }
 
 // addHeaders reads the setting headers. They replace those that the client would send by itself.
-func (c *client) addHeaders() error {
-	given, text := http.Header{}, c.text("headers")
+func (c *client) addHeaders(text string) error {
+	given := http.Header{}
 	if len(text) > httprule.MaximumHeaderBytes {
 		return c.settings.Invalid("headers", "must not have more than 32 KiB")
 	}
@@ -126,8 +86,7 @@ func (c *client) addHeaders() error {
 }
 
 // authorize makes the header Authorization of its setting, or else of the login in the endpoint.
-func (c *client) authorize() error {
-	value := c.text("authorization")
+func (c *client) authorize(value string) error {
 	if fault := httprule.ValueFault(value); fault != "" {
 		return c.settings.Invalid("authorization", fault)
 	}

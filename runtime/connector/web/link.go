@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"cmp"
 	"context"
-	"crypto/tls"
 	"errors"
 	"io"
 	"math"
@@ -16,6 +15,7 @@ import (
 	"time"
 
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/remote"
 	"nervix/runtime/net/direct"
 )
 
@@ -83,7 +83,7 @@ func (l *link) call(ctx context.Context, request *http.Request) (*http.Response,
 		}
 		return answer, err
 	}
-	if l.conn != nil && time.Since(l.used) < idleTimeout && l.quiet() {
+	if l.conn != nil && time.Since(l.used) < l.transport.IdleConnTimeout && l.quiet() {
 		// The server may have closed the connection meanwhile. That is no failure, unless it has begun to answer.
 		// A request whose answer may be that of another is sent again too.
 		answer, err := l.exchange(ctx, request, deadline)
@@ -113,18 +113,11 @@ func (l *link) dial(ctx context.Context, deadline time.Time) (err error) {
 	l.close()
 	ctx, cancel := context.WithDeadline(ctx, deadline)
 	defer cancel()
-	dial := (&net.Dialer{}).DialContext
-	if l.endpoint.Scheme == "https" {
-		dial = (&tls.Dialer{Config: l.transport.TLSClientConfig}).DialContext
-	}
-	if l.conn, err = dial(ctx, "tcp", address(l.endpoint)); err != nil {
+	l.conn, err = remote.Dial(ctx, "tcp", address(l.endpoint), l.secure, 0)
+	if err != nil {
 		return err
 	}
-	plain := l.conn
-	if secure, is := plain.(*tls.Conn); is {
-		plain = secure.NetConn()
-	}
-	l.socket, _ = plain.(*net.TCPConn).SyscallConn() // it fails only without a connection
+	l.socket, _ = remote.Socket(l.conn).(*net.TCPConn).SyscallConn() // it fails only without a connection
 	l.conn, l.used = direct.Conn(l.conn), time.Time{}
 	l.bound.R = l.conn
 	l.reader, l.writer = bufio.NewReader(&l.bound), bufio.NewWriterSize(l.conn, 32<<10)

@@ -11,8 +11,10 @@ import (
 	"golang.org/x/oauth2"
 	"golang.org/x/oauth2/clientcredentials"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/remote"
 	"nervix/runtime/net/httprule"
 )
 
@@ -26,23 +28,29 @@ type grant struct {
 }
 
 // readGrant reads the settings of OAuth.
-func (c *client) readGrant() (err error) {
-	address := c.text("oauth_token_url")
-	if address == "" {
+func (c *client) readGrant(request *clientconfig.RequestGroup) error {
+	if request.OAuthTokenURL == "" {
 		return nil
 	}
-	if at, err := url.Parse(address); err != nil || at.Hostname() == "" || at.Scheme != "http" && at.Scheme != "https" {
-		return c.settings.Invalid("oauth_token_url", "must be a URL that starts with http:// or https://")
+	_, err := remote.HTTP("oauth_token_url").URL(c.settings, request.OAuthTokenURL)
+	if err != nil {
+		return err
 	}
 	if c.header.Get("Authorization") != "" {
 		return c.settings.Invalid("oauth_token_url", "cannot stand beside another header Authorization or a login in the URL")
 	}
-	c.grant = &grant{Config: clientcredentials.Config{TokenURL: address, ClientSecret: c.text("oauth_client_secret"), Scopes: strings.Fields(c.text("oauth_scope"))}}
-	if c.grant.EndpointParams, err = url.ParseQuery(c.text("oauth_parameters")); err != nil {
+	parameters, err := url.ParseQuery(request.OAuthParameters)
+	if err != nil {
 		return c.settings.Invalid("oauth_parameters", "must have the form name=value&name=value")
 	}
-	c.grant.ClientID, err = c.settings.Require("oauth_client_id")
-	return err
+	if request.OAuthClientID == "" {
+		return c.settings.Missing("oauth_client_id")
+	}
+	c.grant = &grant{Config: clientcredentials.Config{
+		TokenURL: request.OAuthTokenURL, ClientID: request.OAuthClientID, ClientSecret: request.OAuthClientSecret,
+		Scopes: strings.Fields(request.OAuthScope), EndpointParams: parameters,
+	}}
+	return nil
 }
 
 // logIn gives header a token that is valid, where the client has OAuth. It replaces the map, which a transport may still read.
@@ -52,9 +60,7 @@ func (c *client) logIn(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
-	// A redirect would take the secret to a server that nobody has named.
-	via := &http.Client{Transport: c.transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	token, err := c.grant.Token(context.WithValue(ctx, oauth2.HTTPClient, via))
+	token, err := c.grant.Token(context.WithValue(ctx, oauth2.HTTPClient, c.transport.Standard()))
 	refused := func(reason string) error { return &failure.BrokerRefusal{Request: "a token of OAuth", Reason: reason} }
 	if answer, is := errors.AsType[*oauth2.RetrieveError](err); is {
 		reason := strings.TrimSpace(statusText(answer.Response.StatusCode) + " " + errorCode.FindString(answer.ErrorCode))

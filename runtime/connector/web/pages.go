@@ -53,7 +53,7 @@ func newPages(p *poller, plan *revision.HTTPSource, method string) *pages {
 
 // scope tells which cursor was saved. That of another request would skip records. The request may hold a secret, so it is hashed.
 func (g *pages) scope() string {
-	request := sha256.Sum256([]byte(origin(g.endpoint) + g.endpoint.RequestURI() + " " + g.settings.Get("body")))
+	request := sha256.Sum256([]byte(origin(g.endpoint) + g.endpoint.RequestURI() + " " + g.body))
 	return fmt.Sprintf("%s %s %x", g.config.Client.Name, g.plan.Cursor.Parameter, request[:8])
 }
 
@@ -80,7 +80,7 @@ func (g *pages) turn(ctx context.Context) (polled, time.Time, error) {
 			return polled{}, g.again, err
 		}
 	}
-	answer, body, err := g.get(ctx, g.method, g.at, g.settings.Get("body"))
+	answer, body, err := g.get(ctx, g.method, g.at, g.body)
 	if err != nil {
 		if len(g.seen) == 0 || answer != nil && answer.StatusCode < 500 && answer.StatusCode != http.StatusRequestTimeout && answer.StatusCode != http.StatusTooManyRequests {
 			g.at = nil

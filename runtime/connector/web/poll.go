@@ -10,10 +10,12 @@ import (
 	"sync/atomic"
 	"time"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/remote"
 	"nervix/runtime/net/httprule"
 )
 
@@ -72,15 +74,23 @@ func CheckPoll(declared *revision.Client, _ bool) error {
 }
 
 func pollingClient(declared *revision.Client) (c *client, method string, err error) {
-	if c, err = newClient(declared, "endpoint", "http", "https"); err != nil {
+	var given clientconfig.HTTP
+	settings := connector.SettingsOf(declared)
+	err = settings.ReadFor(clientconfig.Ingestor, &given)
+	if err != nil {
 		return nil, "", err
 	}
-	method, sends := http.MethodGet, c.settings.Get("body") != ""
+	c, err = newClient(settings, remote.HTTP("endpoint"), given.Endpoint, &given.RequestGroup, given.Timeout)
+	if err != nil {
+		return nil, "", err
+	}
+	c.body = given.Body
+	method, sends := http.MethodGet, c.body != ""
 	if sends {
 		method = http.MethodPost
 		c.header.Set("Content-Type", cmp.Or(c.header.Get("Content-Type"), "application/json"))
 	}
-	method = strings.ToUpper(cmp.Or(c.text("method"), method))
+	method = strings.ToUpper(cmp.Or(given.Method, method))
 	if fault := httprule.MethodFault(method, sends); fault != "" {
 		return nil, "", c.settings.Invalid("method", fault)
 	}

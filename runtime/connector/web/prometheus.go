@@ -12,10 +12,12 @@ import (
 	"strings"
 	"time"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/remote"
 )
 
 // query asks a Prometheus server for the value of an expression at each EVERY of domain time.
@@ -48,7 +50,13 @@ func CheckQuery(declared *revision.Client, _ bool) error {
 }
 
 func queryingClient(declared *revision.Client) (*client, error) {
-	c, err := newClient(declared, "addr", "http", "https")
+	var given clientconfig.Prometheus
+	settings := connector.SettingsOf(declared)
+	err := settings.Read(&given)
+	if err != nil {
+		return nil, err
+	}
+	c, err := newClient(settings, remote.HTTP("addr"), given.Addr, &given.RequestGroup, given.Timeout)
 	if err == nil {
 		const route = "/api/v1/query"
 		c.endpoint.Path, c.endpoint.RawPath = strings.TrimSuffix(strings.TrimRight(c.endpoint.Path, "/"), route)+route, ""

@@ -2,6 +2,7 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/hex"
@@ -16,9 +17,11 @@ import (
 	"strings"
 	"time"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/remote"
 )
 
 const (
@@ -60,11 +63,18 @@ func CheckSentry(declared *revision.Client, _ bool) error {
 
 // sentryClient turns https://KEY@host/prefix/42 into the address of envelopes and the header of the login.
 func sentryClient(declared *revision.Client) (*client, error) {
-	c, err := newClient(declared, "dsn", "http", "https")
+	var given clientconfig.Sentry
+	var request clientconfig.RequestGroup // a proxy in front of Sentry may need its headers
+	settings := connector.SettingsOf(declared)
+	err := cmp.Or(settings.Read(&given), settings.Read(&request))
 	if err != nil {
 		return nil, err
 	}
-	dsn, _ := url.Parse(c.text("dsn")) // newClient has read it
+	c, err := newClient(settings, remote.HTTP("dsn"), given.DSN, &request, given.Timeout)
+	if err != nil {
+		return nil, err
+	}
+	dsn, _ := url.Parse(given.DSN) // newClient has read it
 	prefix, project := path.Split(strings.TrimRight(dsn.Path, "/"))
 	if key := dsn.User.Username(); key == "" || key != url.PathEscape(key) || project == "" {
 		return nil, c.settings.Invalid("dsn", "is no DSN such as https://key@host/42")

@@ -7,11 +7,12 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strings"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/remote"
 )
 
 // mostRedirects bounds the redirects of one request.
@@ -49,7 +50,13 @@ func CheckSink(declared *revision.Client, _ bool) error {
 }
 
 func newSink(declared *revision.Client, plan *revision.HTTPSink) (*sink, error) {
-	c, err := newClient(declared, "endpoint", "http", "https")
+	var given clientconfig.HTTP
+	settings := connector.SettingsOf(declared)
+	err := settings.Read(&given)
+	if err != nil {
+		return nil, err
+	}
+	c, err := newClient(settings, remote.HTTP("endpoint"), given.Endpoint, &given.RequestGroup, given.Timeout)
 	if err != nil {
 		return nil, err
 	}
@@ -58,20 +65,18 @@ func newSink(declared *revision.Client, plan *revision.HTTPSink) (*sink, error) 
 	}
 	c.transport.DisableCompression = true
 	s, mediaType := &sink{link: newLink(c), plan: plan}, plan.MediaType
-	if s.failing, err = c.statuses("fail_on_status"); err != nil {
+	if s.failing, err = c.statuses("fail_on_status", given.FailOnStatus); err != nil {
 		return nil, err
 	}
-	if s.repeated, err = c.statuses("retry_on_status"); err != nil {
+	if s.repeated, err = c.statuses("retry_on_status", given.RetryOnStatus); err != nil {
 		return nil, err
 	}
 	if slices.ContainsFunc(s.repeated, s.fails) {
 		return nil, c.settings.Invalid("retry_on_status", "has a status that fail_on_status has too")
 	}
-	switch format := strings.ToLower(c.text("batch_format")); {
-	case format != "" && format != "lines" && format != "array":
-		return nil, c.settings.Invalid("batch_format", "must be lines or array")
+	switch {
 	case plan.MaxMessages == 0:
-	case format == "array":
+	case given.BatchFormat == "array":
 		s.framing = asArray
 	default:
 		s.framing, mediaType = asLines, "application/x-ndjson"

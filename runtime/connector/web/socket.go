@@ -8,9 +8,11 @@ import (
 	"sync"
 	"time"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/pushed"
+	"nervix/runtime/connector/remote"
 	"nervix/runtime/net/socket"
 )
 
@@ -24,11 +26,14 @@ type subscriber struct {
 }
 
 func newSubscriber(declared *revision.Client) (s subscriber, err error) {
-	if s.client, err = newClient(declared, "endpoint", "ws", "wss"); err != nil {
+	var given clientconfig.WebSockets
+	settings := connector.SettingsOf(declared)
+	err = settings.Read(&given)
+	if err != nil {
 		return s, err
 	}
-	s.heartbeat, s.answer = s.settings.Get("heartbeat"), s.settings.Get("heartbeat_answer")
-	s.interval, err = s.milliseconds("heartbeat_interval_ms", 25*time.Second)
+	s.heartbeat, s.answer, s.interval = given.Heartbeat, given.HeartbeatAnswer, given.HeartbeatInterval
+	s.client, err = newClient(settings, remote.Form{Setting: "endpoint", Plain: "ws", Secure: "wss"}, given.Endpoint, &given.RequestGroup, given.Timeout)
 	return s, err
 }
 
@@ -60,7 +65,7 @@ func (s subscriber) receive(ctx context.Context, _ int, inbox *pushed.Inbox, sub
 	dialing, cancel := context.WithTimeout(ctx, s.timeout)
 	defer cancel()
 	limits := socket.Limits{Message: mostPayload, Skipped: inbox.Oversize, Silence: s.timeout}
-	open, answer, err := socket.Dial(dialing, s.endpoint.String(), s.header, s.transport, limits)
+	open, answer, err := socket.Dial(dialing, s.endpoint.String(), s.header, s.transport.Transport, limits)
 	if answer != nil && answer.StatusCode != http.StatusSwitchingProtocols {
 		s.expired(answer)
 		delay, err := unwanted(answer)

@@ -8,8 +8,8 @@ import (
 )
 
 // statuses reads a setting that lists some.
-func (c *client) statuses(setting string) (list []int, err error) {
-	for word := range strings.FieldsSeq(strings.ReplaceAll(c.text(setting), ",", " ")) {
+func (c *client) statuses(setting, text string) (list []int, err error) {
+	for word := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
 		status, err := strconv.Atoi(word)
 		if err != nil || status < 300 || status > 599 {
 			return nil, c.settings.Invalid(setting, "must be statuses from 300 to 599, with commas between")

@@ -7,15 +7,16 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"sync"
 	"syscall"
 	"time"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/remote"
 	"nervix/runtime/net/connlimit"
 )
 
@@ -40,40 +41,31 @@ func Check(client *revision.Client, _ bool) error {
 	return err
 }
 
-func socketOf(client *revision.Client) (s socket, err error) {
+func socketOf(client *revision.Client) (socket, error) {
+	var c clientconfig.ZeroMQ
 	settings := connector.SettingsOf(client)
-	address, err := settings.Require("addr")
+	err := settings.Read(&c)
 	if err != nil {
-		return s, err
+		return socket{}, err
 	}
-	switch strings.ToLower(strings.TrimSpace(settings.Get("bind"))) {
-	case "true":
-		s.binds = true
-	case "false", "":
-	default:
-		return s, settings.Invalid("bind", "must be true or false")
+	if path, local := strings.CutPrefix(c.Addr, "ipc://"); local && filepath.IsAbs(path) {
+		return socket{"unix", path, c.Bind}, nil
 	}
-	if path, local := strings.CutPrefix(address, "ipc://"); local && filepath.IsAbs(path) {
-		s.network, s.address = "unix", path
-		return s, nil
+	address, isTCP := strings.CutPrefix(c.Addr, "tcp://")
+	switch host, fits := remote.HostOf(address); {
+	case !isTCP || !fits || host == "" || strings.Contains(host, ";"):
+		return socket{}, settings.Invalid("addr", "is no address such as tcp://host:5555 or ipc:///run/plant/socket")
+	case host == "*" && !c.Bind:
+		return socket{}, settings.Invalid("addr", "has * for its host, which needs 'bind' = true")
+	case host == "*":
+		address = address[strings.LastIndexByte(address, ':'):]
 	}
-	address, remote := strings.CutPrefix(address, "tcp://")
-	host, port, err := net.SplitHostPort(address)
-	if number, _ := strconv.ParseUint(port, 10, 64); !remote || err != nil || host == "" || strings.ContainsAny(host, "/@;") || number == 0 || number > 65535 {
-		return s, settings.Invalid("addr", "is no address such as tcp://host:5555 or ipc:///run/plant/socket")
-	}
-	if host == "*" {
-		if host = ""; !s.binds {
-			return s, settings.Invalid("addr", "has * for its host, which needs 'bind' = true")
-		}
-	}
-	s.network, s.address = "tcp", net.JoinHostPort(host, port)
-	return s, nil
+	return socket{"tcp", address, c.Bind}, nil
 }
 
 // dial connects and greets as a type of socket. The context ends the attempt, not the connection.
 func (s socket) dial(ctx context.Context, own string) (*peer, error) {
-	conn, err := (&net.Dialer{Timeout: greetingTimeout}).DialContext(ctx, s.network, s.address)
+	conn, err := remote.Dial(ctx, s.network, s.address, nil, greetingTimeout)
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +81,7 @@ func (s socket) listen(ctx context.Context) (net.Listener, error) {
 	if info, failed := os.Lstat(s.address); failed != nil || info.Mode().Type() != fs.ModeSocket {
 		return nil, err
 	}
-	probe, refused := (&net.Dialer{Timeout: farewell}).DialContext(ctx, s.network, s.address)
+	probe, refused := remote.Dial(ctx, s.network, s.address, nil, farewell)
 	if refused == nil {
 		_ = probe.Close()
 	}
