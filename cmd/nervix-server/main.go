@@ -20,6 +20,7 @@ import (
 	"nervix/controlplane/server"
 	"nervix/generated/failure"
 	"nervix/generated/setting"
+	"nervix/runtime/hostidentity"
 )
 
 // version is set by the release build.
@@ -138,6 +139,7 @@ func serve(settings *setting.Server, out, log io.Writer) error {
 	go obey(signals, shutdown, os.Exit)
 	node, err := server.Open(ctx, server.Config{
 		Settings: settings, Version: version, Logger: logger, Connectors: connectors.Registry(settings.SinkFolders...), Checks: connectors.Checks(), Fatal: exit, Shutdown: shutdown,
+		HostIdentity: hostidentity.New(settings.HostIdentityDomains, settings.HostIdentityEndpoints).For,
 	})
 	if err != nil {
 		return err

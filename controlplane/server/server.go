@@ -52,6 +52,8 @@ type Config struct {
 	Logger  *slog.Logger
 	// Connectors returns the sources and sinks that the program has. Endpoints take their records from the first table.
 	Connectors func(*intake.Table, *application.Table) connector.Registry
+	// HostIdentity gives the cloud identity of the node to the connectors of a domain.
+	HostIdentity func(domain string) connector.HostIdentity
 	// Checks judge the clients of new sources and sinks.
 	Checks connector.Checks
 	// Fatal ends the process when a database can no longer be written. If it returns, every later call of that database fails.
@@ -278,6 +280,7 @@ func (s *Server) assemble(password string) (err error) {
 	c.host.Endpoints = intake.Endpoints{Table: table, Certificates: s.certificates, Senders: c.intake.Senders, Content: content, Logger: s.log}
 	handles := application.NewTable()
 	c.host.Connectors, c.host.Handles, c.host.Store, c.host.Content = s.program.Connectors(table, handles), handles, s.nodes, content
+	c.host.HostIdentity = s.program.HostIdentity
 	c.host.Reporter, c.host.Gather, c.host.Metrics, c.host.Budget = notices, true, s.metrics, s.budget
 	c.host.Guests = guest.NewEngine(guest.Config{
 		Cache: filepath.Join(s.settings.DBPath, "guests"), Memory: cmp.Or(c.guestMemory, s.budget.Limit()/4), Budget: s.budget,

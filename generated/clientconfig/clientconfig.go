@@ -72,6 +72,46 @@ func (c *RequestGroup) Fields() []Field {
 	return fields
 }
 
+// KeysGroup has settings that several types of client share.
+type KeysGroup struct {
+	// AccessKeyID: Access key of Amazon.
+	AccessKeyID string
+	// SecretAccessKey: Secret of the access key.
+	SecretAccessKey string
+	// SessionToken: Token of temporary keys.
+	SessionToken string
+}
+
+// Fields implements Struct.
+func (c *KeysGroup) Fields() []Field {
+	fields := []Field{
+		{Name: "access_key_id", Into: &c.AccessKeyID},
+		{Name: "secret_access_key", Into: &c.SecretAccessKey},
+		{Name: "session_token", Into: &c.SessionToken},
+	}
+	return fields
+}
+
+// RoleGroup has settings that several types of client share.
+type RoleGroup struct {
+	// HostIdentity: true logs in with the Amazon role of the host or pod, if the server's --host-identity-domains names the domain.
+	HostIdentity bool
+	// RoleArn: Further role that the host assumes, with the session name nervix-DOMAIN.
+	RoleArn string
+	// RoleExternalID: External id that this role demands.
+	RoleExternalID string
+}
+
+// Fields implements Struct.
+func (c *RoleGroup) Fields() []Field {
+	fields := []Field{
+		{Name: "host_identity", Into: &c.HostIdentity, Default: "false"},
+		{Name: "role_arn", Into: &c.RoleArn},
+		{Name: "role_external_id", Into: &c.RoleExternalID},
+	}
+	return fields
+}
+
 // TableGroup has settings that several types of client share.
 type TableGroup struct {
 	// MissingPartition: What becomes of a row that no partition takes: fail, or wait until one does.
@@ -97,6 +137,20 @@ func (c *TimeoutGroup) Fields() []Field {
 	fields := []Field{
 		{Name: "timeout_ms", Into: &c.Timeout, Least: 1, Most: 2147483647, Unit: time.Millisecond},
 	}
+	return fields
+}
+
+// Kafka has the settings of a client of TYPE KAFKA.
+type Kafka struct {
+	KeysGroup
+	RoleGroup
+}
+
+// Fields implements Struct.
+func (c *Kafka) Fields() []Field {
+	fields := []Field{}
+	fields = append(fields, c.KeysGroup.Fields()...)
+	fields = append(fields, c.RoleGroup.Fields()...)
 	return fields
 }
 
@@ -177,17 +231,24 @@ func (c *Sentry) Fields() []Field {
 // Prometheus has the settings of a client of TYPE PROMETHEUS.
 type Prometheus struct {
 	RequestGroup
+	KeysGroup
+	RoleGroup
 	TimeoutGroup
 	// Addr: URL of the server, without /api/v1/query.
 	Addr string
+	// Region: Region of Amazon's signature. Without it, the one in the host name, or else us-east-1.
+	Region string
 }
 
 // Fields implements Struct.
 func (c *Prometheus) Fields() []Field {
 	fields := []Field{
 		{Name: "addr", Into: &c.Addr, Required: true},
+		{Name: "region", Into: &c.Region},
 	}
 	fields = append(fields, c.RequestGroup.Fields()...)
+	fields = append(fields, c.KeysGroup.Fields()...)
+	fields = append(fields, c.RoleGroup.Fields()...)
 	fields = append(fields, c.TimeoutGroup.Fields()...)
 	return fields
 }
@@ -285,34 +346,30 @@ func (c *ZeroMQ) Fields() []Field {
 
 // SQS has the settings of a client of TYPE SQS.
 type SQS struct {
+	KeysGroup
+	RoleGroup
 	TimeoutGroup
 	// Endpoint: URL of the service.
 	Endpoint string
-	// Region: Region.
+	// Region: Region. Without it, the one in the host name of an Amazon endpoint, or else us-east-1.
 	Region string
-	// AccessKeyID: Access key.
-	AccessKeyID string
-	// SecretAccessKey: Secret of the access key.
-	SecretAccessKey string
-	// SessionToken: Token of temporary keys.
-	SessionToken string
 }
 
 // Fields implements Struct.
 func (c *SQS) Fields() []Field {
 	fields := []Field{
 		{Name: "endpoint", Into: &c.Endpoint, Required: true},
-		{Name: "region", Into: &c.Region, Default: "us-east-1"},
-		{Name: "access_key_id", Into: &c.AccessKeyID},
-		{Name: "secret_access_key", Into: &c.SecretAccessKey},
-		{Name: "session_token", Into: &c.SessionToken},
+		{Name: "region", Into: &c.Region},
 	}
+	fields = append(fields, c.KeysGroup.Fields()...)
+	fields = append(fields, c.RoleGroup.Fields()...)
 	fields = append(fields, c.TimeoutGroup.Fields()...)
 	return fields
 }
 
 // S3 has the settings of a client of TYPE S3.
 type S3 struct {
+	RoleGroup
 	TimeoutGroup
 	// Endpoint: URL of the service; without it, that of Amazon for the region.
 	Endpoint string
@@ -341,6 +398,7 @@ func (c *S3) Fields() []Field {
 		{Name: "path_style_access", Into: &c.PathStyleAccess, Prefixes: []string{"s3."}},
 		{Name: "allow_anonymous", Into: &c.AllowAnonymous, Prefixes: []string{"s3."}, Default: "false"},
 	}
+	fields = append(fields, c.RoleGroup.Fields()...)
 	fields = append(fields, c.TimeoutGroup.Fields()...)
 	return fields
 }
@@ -354,6 +412,8 @@ type GCS struct {
 	Token string
 	// CredentialsJSON: Key of a service account, as JSON or as that in Base64.
 	CredentialsJSON string
+	// HostIdentity: true logs in with the Google identity of the host or pod, if the server's --host-identity-domains names the domain.
+	HostIdentity bool
 	// NoAuth: true sends no credentials.
 	NoAuth bool
 	// AllowAnonymous: true sends no credentials if there are none.
@@ -366,6 +426,7 @@ func (c *GCS) Fields() []Field {
 		{Name: "service_path", Into: &c.ServicePath, Alias: "endpoint", Prefixes: []string{"gcs."}, Default: "https://storage.googleapis.com"},
 		{Name: "token", Into: &c.Token, Prefixes: []string{"gcs."}},
 		{Name: "credentials_json", Into: &c.CredentialsJSON, Prefixes: []string{"gcs."}},
+		{Name: "host_identity", Into: &c.HostIdentity, Prefixes: []string{"gcs."}, Default: "false"},
 		{Name: "no_auth", Into: &c.NoAuth, Prefixes: []string{"gcs."}, Default: "false"},
 		{Name: "allow_anonymous", Into: &c.AllowAnonymous, Prefixes: []string{"gcs."}, Default: "false"},
 	}
@@ -384,7 +445,9 @@ type AzureBlob struct {
 	SASToken string
 	// TenantID: Tenant of the application.
 	TenantID string
-	// ClientID: Application.
+	// HostIdentity: true logs in with the workload or managed identity of the host or pod, if the server's --host-identity-domains names the domain.
+	HostIdentity bool
+	// ClientID: Application, or with host_identity the one of the host's identities that is used.
 	ClientID string
 	// ClientSecret: Secret of the application.
 	ClientSecret string
@@ -403,6 +466,7 @@ func (c *AzureBlob) Fields() []Field {
 		{Name: "account_key", Into: &c.AccountKey, Prefixes: []string{"azure.", "adls."}},
 		{Name: "sas_token", Into: &c.SASToken, Prefixes: []string{"azure.", "adls."}},
 		{Name: "tenant_id", Into: &c.TenantID, Prefixes: []string{"azure.", "adls."}},
+		{Name: "host_identity", Into: &c.HostIdentity, Prefixes: []string{"azure.", "adls."}, Default: "false"},
 		{Name: "client_id", Into: &c.ClientID, Prefixes: []string{"azure.", "adls."}},
 		{Name: "client_secret", Into: &c.ClientSecret, Prefixes: []string{"azure.", "adls."}},
 		{Name: "authority_host", Into: &c.AuthorityHost, Prefixes: []string{"azure.", "adls."}, Default: "https://login.microsoftonline.com"},
@@ -444,6 +508,8 @@ type IcebergRest struct {
 	OAuth2ServerURI string
 	// Scope: Scope of those tokens.
 	Scope string
+	// HostIdentity: true sends the Google token of the host or pod, as BigLake demands, if the server's --host-identity-domains names the domain.
+	HostIdentity bool
 	// RestSigv4Enabled: true signs requests with the keys of the S3 client, as Glue and S3 Tables demand.
 	RestSigv4Enabled bool
 	// RestSigningName: Service of that signature, such as glue or s3tables.
@@ -462,6 +528,7 @@ func (c *IcebergRest) Fields() []Field {
 		{Name: "credential", Into: &c.Credential},
 		{Name: "oauth2-server-uri", Into: &c.OAuth2ServerURI},
 		{Name: "scope", Into: &c.Scope, Default: "catalog"},
+		{Name: "host_identity", Into: &c.HostIdentity, Default: "false"},
 		{Name: "rest.sigv4-enabled", Into: &c.RestSigv4Enabled, Default: "false"},
 		{Name: "rest.signing-name", Into: &c.RestSigningName, Default: "execute-api"},
 		{Name: "rest.signing-region", Into: &c.RestSigningRegion},

@@ -1405,6 +1405,181 @@ func (f *StorageRefusal) WithCause(cause error) *StorageRefusal {
 	return f
 }
 
+// HostIdentityDenied reports: a client has host_identity, and the node that runs its step does
+// not allow that.
+//
+// Code host_identity_denied, class External.
+type HostIdentityDenied struct {
+	Domain string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *HostIdentityDenied) Message() string {
+	return "domain '" + f.Domain + "' may not use the identity of this host; name the domain in --host-identity-domains on every node, or give the client a key"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *HostIdentityDenied) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives host_identity_denied.
+func (f *HostIdentityDenied) Code() Code {
+	return CodeHostIdentityDenied
+}
+
+// Class gives External.
+func (f *HostIdentityDenied) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *HostIdentityDenied) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *HostIdentityDenied) Fields() []Field {
+	return []Field{
+		{"Domain", f.Domain},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *HostIdentityDenied) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *HostIdentityDenied) Is(target error) bool {
+	return target == CodeHostIdentityDenied || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *HostIdentityDenied) WithCause(cause error) *HostIdentityDenied {
+	f.cause = cause
+	return f
+}
+
+// HostTokenWithheld reports: whoever receives a bearer token can use it anywhere.
+//
+// Code host_token_withheld, class External.
+type HostTokenWithheld struct {
+	Origin string
+	Cloud  string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *HostTokenWithheld) Message() string {
+	return f.Origin + " does not get the token of this host, because it is neither an address of " + f.Cloud + " nor in the server's --host-identity-endpoints"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *HostTokenWithheld) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives host_token_withheld.
+func (f *HostTokenWithheld) Code() Code {
+	return CodeHostTokenWithheld
+}
+
+// Class gives External.
+func (f *HostTokenWithheld) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *HostTokenWithheld) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *HostTokenWithheld) Fields() []Field {
+	return []Field{
+		{"Origin", f.Origin},
+		{"Cloud", f.Cloud},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *HostTokenWithheld) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *HostTokenWithheld) Is(target error) bool {
+	return target == CodeHostTokenWithheld || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *HostTokenWithheld) WithCause(cause error) *HostTokenWithheld {
+	f.cause = cause
+	return f
+}
+
+// HostIdentityUnavailable reports: the host or pod has no cloud identity, or its login failed; it
+// is tried again with backoff.
+//
+// Code host_identity_unavailable, class External.
+type HostIdentityUnavailable struct {
+	Cloud string
+	// Reason: statuses and codes, without the text of an answer.
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *HostIdentityUnavailable) Message() string {
+	return "this host got no credentials of " + f.Cloud + ": " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *HostIdentityUnavailable) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives host_identity_unavailable.
+func (f *HostIdentityUnavailable) Code() Code {
+	return CodeHostIdentityUnavailable
+}
+
+// Class gives External.
+func (f *HostIdentityUnavailable) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *HostIdentityUnavailable) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *HostIdentityUnavailable) Fields() []Field {
+	return []Field{
+		{"Cloud", f.Cloud},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *HostIdentityUnavailable) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *HostIdentityUnavailable) Is(target error) bool {
+	return target == CodeHostIdentityUnavailable || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *HostIdentityUnavailable) WithCause(cause error) *HostIdentityUnavailable {
+	f.cause = cause
+	return f
+}
+
 // UnfitForObject reports: a record has a line break, or its partition makes too long a name.
 //
 // Code unfit_for_object, class Row.

@@ -139,6 +139,9 @@ const (
 	CodeUnfitLocation             Code = "unfit_location"
 	CodeUnfitTable                Code = "unfit_table"
 	CodeStorageRefusal            Code = "storage_refusal"
+	CodeHostIdentityDenied        Code = "host_identity_denied"
+	CodeHostTokenWithheld         Code = "host_token_withheld"
+	CodeHostIdentityUnavailable   Code = "host_identity_unavailable"
 	CodeUnfitForObject            Code = "unfit_for_object"
 	CodeEveryRowRefused           Code = "every_row_refused"
 	CodeUnconfirmed               Code = "unconfirmed"
@@ -1888,6 +1891,39 @@ func All() []Description {
 			Name:    "StorageRefusal",
 			New: func() Failure {
 				return &StorageRefusal{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeHostIdentityDenied,
+			Meaning: "A client has host_identity, and the node that runs its step does not allow that.",
+			Message: "domain '{Domain}' may not use the identity of this host; name the domain in --host-identity-domains on every node, or give the client a key",
+			Name:    "HostIdentityDenied",
+			New: func() Failure {
+				return &HostIdentityDenied{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeHostTokenWithheld,
+			Meaning: "Whoever receives a bearer token can use it anywhere.",
+			Message: "{Origin} does not get the token of this host, because it is neither an address of {Cloud} nor in the server's --host-identity-endpoints",
+			Name:    "HostTokenWithheld",
+			New: func() Failure {
+				return &HostTokenWithheld{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeHostIdentityUnavailable,
+			Meaning: "The host or pod has no cloud identity, or its login failed; it is tried again with backoff.",
+			Message: "this host got no credentials of {Cloud}: {Reason}",
+			Name:    "HostIdentityUnavailable",
+			New: func() Failure {
+				return &HostIdentityUnavailable{}
 			},
 		},
 		{

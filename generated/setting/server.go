@@ -138,6 +138,16 @@ type Server struct {
 	// commas. Without this setting they cannot write anywhere. Flag --sink-folders, environment
 	// NERVIX_SINK_FOLDERS, empty by default.
 	SinkFolders []string
+	// HostIdentityDomains: domain whose clients may log in with the cloud identity of this host or
+	// pod; may be repeated, or separated by commas. Users with CHANGE on that domain can then use
+	// every right of the identity. Without this setting the server never looks for one. Flag
+	// --host-identity-domains, environment NERVIX_HOST_IDENTITY_DOMAINS, empty by default.
+	HostIdentityDomains []string
+	// HostIdentityEndpoints: origin, such as https://storage.example.com, that may receive the host's
+	// token of Google or Azure, in addition to those clouds' own addresses; may be repeated, or
+	// separated by commas. Flag --host-identity-endpoints, environment
+	// NERVIX_HOST_IDENTITY_ENDPOINTS, empty by default.
+	HostIdentityEndpoints []string
 	// AuditLog: file to which logins and changes are appended as JSON lines; it may be rotated by
 	// renaming. If it is not set or cannot be written, the lines go to standard error, whatever the
 	// log level. Flag --audit-log, environment NERVIX_AUDIT_LOG, empty by default.
@@ -439,6 +449,8 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.BoolVarP(&s.NewUsersAreAdmins, "new-users-are-admins", "", s.NewUsersAreAdmins, "Makes CREATE USER grant ADMIN on the cluster, for scripts that do not use GRANT. Otherwise a new user has no rights. Environment: NERVIX_NEW_USERS_ARE_ADMINS")
 	flags.StringVarP(&s.SecretsDir, "secrets-dir", "", s.SecretsDir, "Directory of the secrets that clients and expressions name, each in a file DOMAIN/NAME. Environment: NERVIX_SECRETS_DIR")
 	flags.StringArrayVarP(&s.SinkFolders, "sink-folders", "", s.SinkFolders, "Folder in which clients of TYPE FOLDER may write; may be repeated, or separated by commas. Without this setting they cannot write anywhere. Environment: NERVIX_SINK_FOLDERS")
+	flags.StringArrayVarP(&s.HostIdentityDomains, "host-identity-domains", "", s.HostIdentityDomains, "Domain whose clients may log in with the cloud identity of this host or pod; may be repeated, or separated by commas. Users with CHANGE on that domain can then use every right of the identity. Without this setting the server never looks for one. Environment: NERVIX_HOST_IDENTITY_DOMAINS")
+	flags.StringArrayVarP(&s.HostIdentityEndpoints, "host-identity-endpoints", "", s.HostIdentityEndpoints, "Origin, such as https://storage.example.com, that may receive the host's token of Google or Azure, in addition to those clouds' own addresses; may be repeated, or separated by commas. Environment: NERVIX_HOST_IDENTITY_ENDPOINTS")
 	flags.StringVarP(&s.AuditLog, "audit-log", "", s.AuditLog, "File to which logins and changes are appended as JSON lines; it may be rotated by renaming. If it is not set or cannot be written, the lines go to standard error, whatever the log level. Environment: NERVIX_AUDIT_LOG")
 	flags.IntVarP(&s.SessionLimit, "session-limit", "", s.SessionLimit, "Maximum number of sessions on one node. Environment: NERVIX_SESSION_LIMIT")
 	flags.IntVarP(&s.SessionLoginLimit, "session-login-limit", "", s.SessionLoginLimit, "Maximum number of connections without a session, and also of streams that have not logged in. At the limit, a new one replaces the longest idle one from the address that has the most. Environment: NERVIX_SESSION_LOGIN_LIMIT")
@@ -940,6 +952,18 @@ func ServerSettings() []Description {
 		{
 			Environment: "NERVIX_SINK_FOLDERS",
 			Flag:        "sink-folders",
+			Group:       "Access",
+			Type:        "list",
+		},
+		{
+			Environment: "NERVIX_HOST_IDENTITY_DOMAINS",
+			Flag:        "host-identity-domains",
+			Group:       "Access",
+			Type:        "list",
+		},
+		{
+			Environment: "NERVIX_HOST_IDENTITY_ENDPOINTS",
+			Flag:        "host-identity-endpoints",
 			Group:       "Access",
 			Type:        "list",
 		},

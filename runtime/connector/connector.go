@@ -121,6 +121,8 @@ type SourceConfig struct {
 	Endpoint         *revision.Endpoint // nil for clients
 	// Secrets has the key of an endpoint that asks for signatures.
 	Secrets content.Secrets
+	// Host is nil outside a server.
+	Host HostIdentity
 	// Headers tells that the headers of records are read.
 	Headers bool
 	// Framing is what the codec allows.
@@ -242,6 +244,8 @@ type SinkConfig struct {
 	Delivery        revision.Delivery
 	Client          *revision.Client // made by Instantiate
 	Holding         Holding
+	// Host is nil outside a server.
+	Host HostIdentity
 	// Notices takes warnings; it may be nil.
 	Notices *Notices
 	// Columns are the names and types of VALUES, for a sink that takes rows.

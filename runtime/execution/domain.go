@@ -147,6 +147,9 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 		Flow: summaries.Flow, Replayed: d.config.replayed, Ownership: d.config.Ownership, Stale: d.config.Stale, Rewind: d.config.Rewind,
 		Offsets: d.held.Offsets(desired, d.layout.runs), Backlogs: d.held.Backlogs(desired, d.layout.runs), Sessions: d.held.Sessions(desired),
 	}
+	if d.config.HostIdentity != nil {
+		env.HostIdentity = d.config.HostIdentity(desired.Domain)
+	}
 	if d.config.Gather {
 		env.Reporter = d.failures
 	}

@@ -57,6 +57,8 @@ type Config struct {
 	// Content holds the resources that revisions bind.
 	Content content.Library
 	Secrets content.Secrets
+	// HostIdentity may be nil if no client asks for it.
+	HostIdentity func(domain string) connector.HostIdentity
 	// Guests runs WASM processors. Default: an engine of the host's own.
 	Guests   *guest.Engine
 	Reporter report.Reporter

@@ -48,6 +48,8 @@ type Environment struct {
 	Branches   []*branch.Registry
 	Lookups    []*Lookup
 	Connectors connector.Registry
+	// HostIdentity is nil outside a server.
+	HostIdentity connector.HostIdentity
 	// Content holds the resources that the revision binds.
 	Content content.Library
 	Secrets content.Secrets

@@ -59,7 +59,7 @@ func makeSource(ctx context.Context, env *Environment, task *Task, plan *revisio
 	config := connector.SourceConfig{
 		Domain: env.Revision.Domain, Ingestor: identity.Name, Source: plan.Source, Delivery: plan.Delivery, Quiesce: plan.Quiesce, Progress: task.progress,
 		Headers: headers, Clock: env.Clock, Origin: env.Revision.Origin, Holding: env.holding(identity), Backlog: env.Backlogs[identity],
-		Sessions: env.Sessions, Notices: task.notices, Client: client,
+		Sessions: env.Sessions, Notices: task.notices, Client: client, Host: env.HostIdentity,
 	}
 	if env.Ownership != nil {
 		config.Ownership = env.Ownership(config.Domain, task.unit.Name)
@@ -111,7 +111,7 @@ func makeSink(ctx context.Context, env *Environment, task *Task, plan *revision.
 	}
 	config := connector.SinkConfig{
 		Domain: env.Revision.Domain, Emitter: task.identity.Name, Sink: plan.Sink, Delivery: plan.Delivery,
-		Holding: env.holding(task.identity), Notices: task.notices, Client: client, Catalog: catalog,
+		Holding: env.holding(task.identity), Notices: task.notices, Client: client, Catalog: catalog, Host: env.HostIdentity,
 	}
 	use := driver.UseSink(plan.Sink)
 	if use.Rows {

@@ -22,6 +22,16 @@ groups:
       - {name: oauth_client_secret, needs: [oauth_token_url], credential: true, doc: Its secret.}
       - {name: oauth_scope, needs: [oauth_token_url], doc: Scopes with blanks between.}
       - {name: oauth_parameters, needs: [oauth_token_url], doc: "Further parameters of the request for a token, such as audience=orders&tenant=7."}
+  - name: keys
+    settings:
+      - {name: access_key_id, credential: true, doc: Access key of Amazon.}
+      - {name: secret_access_key, credential: true, doc: Secret of the access key.}
+      - {name: session_token, credential: true, doc: Token of temporary keys.}
+  - name: role
+    settings:
+      - {name: host_identity, kind: truth, default: "false", doc: "true logs in with the Amazon role of the host or pod, if the server's --host-identity-domains names the domain."}
+      - {name: role_arn, needs: [host_identity, "true"], doc: "Further role that the host assumes, with the session name nervix-DOMAIN."}
+      - {name: role_external_id, needs: [role_arn], credential: true, doc: External id that this role demands.}
   - name: table
     settings:
       - {name: missing_partition, kind: choice, choices: [fail, wait], default: fail, doc: "What becomes of a row that no partition takes: fail, or wait until one does."}
@@ -29,6 +39,7 @@ groups:
 clients:
   - type: KAFKA
     by_name: true
+    groups: [keys, role]
     settings:
       - {name: bootstrap.servers, alias: metadata.broker.list, address: true, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
       - {name: auto.offset.reset, only: ingestor, doc: "Where a reader without an offset begins: earliest, latest or error. Without it, latest, which skips what the topic already holds; but a reader whose offset the topic no longer has goes on at the oldest record."}
@@ -93,7 +104,7 @@ clients:
       - {name: fail_on_status, only: emitter, doc: "Statuses that fail the record of an emitter instead of being repeated, with commas between."}
       - {name: retry_on_status, only: emitter, doc: "Statuses that an emitter repeats instead of failing the record, with commas between."}
   - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, address: true, credential: true, required: true, doc: "Address and key of the project, https://key@host/number."}]}
-  - {type: PROMETHEUS, groups: [request, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "URL of the server, without /api/v1/query."}]}
+  - {type: PROMETHEUS, groups: [request, keys, role, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "URL of the server, without /api/v1/query."}, {name: region, doc: "Region of Amazon's signature. Without it, the one in the host name, or else us-east-1."}]}
   - {type: RABBITMQ, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "amqp://user:password@host:5672/vhost, or amqps://; TLS files make TLS obligatory too."}]}
   - {type: REDIS, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "Address, redis:// or rediss://, with user:password@ for a login; TLS files make TLS obligatory too."}]}
   - type: MQTT
@@ -116,9 +127,9 @@ clients:
       - {name: nkey_file, file: true, doc: File with the seed of a user's NKey.}
       - {name: nkey, credential: true, doc: Such a seed as text.}
   - {type: ZEROMQ, settings: [{name: addr, url: true, required: true, doc: "tcp://host:port, with * for every interface of a bound socket; or ipc:// and a path in a folder of --client-files."}, {name: bind, kind: truth, default: "false", doc: Bind instead of connect.}]}
-  - {type: SQS, groups: [timeout, tls], settings: [{name: endpoint, url: true, required: true, doc: URL of the service.}, {name: region, default: us-east-1, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}, {name: session_token, credential: true, doc: Token of temporary keys.}]}
+  - {type: SQS, groups: [keys, role, timeout, tls], settings: [{name: endpoint, url: true, required: true, doc: URL of the service.}, {name: region, doc: "Region. Without it, the one in the host name of an Amazon endpoint, or else us-east-1."}]}
   - type: S3
-    groups: [timeout, tls]
+    groups: [role, timeout, tls]
     prefixes: [s3.]
     settings:
       - {name: endpoint, url: true, doc: "URL of the service; without it, that of Amazon for the region."}
@@ -135,6 +146,7 @@ clients:
       - {name: service_path, alias: endpoint, default: "https://storage.googleapis.com", doc: URL of the service.}
       - {name: token, credential: true, doc: Access token.}
       - {name: credentials_json, credential: true, doc: "Key of a service account, as JSON or as that in Base64."}
+      - {name: host_identity, kind: truth, default: "false", doc: "true logs in with the Google identity of the host or pod, if the server's --host-identity-domains names the domain."}
       - {name: no_auth, kind: truth, default: "false", doc: "true sends no credentials."}
       - {name: allow_anonymous, kind: truth, default: "false", doc: "true sends no credentials if there are none."}
   - type: AZURE_BLOB
@@ -145,7 +157,8 @@ clients:
       - {name: account_key, credential: true, doc: Key of the account.}
       - {name: sas_token, credential: true, doc: Shared access signature.}
       - {name: tenant_id, doc: Tenant of the application.}
-      - {name: client_id, doc: Application.}
+      - {name: host_identity, kind: truth, default: "false", doc: "true logs in with the workload or managed identity of the host or pod, if the server's --host-identity-domains names the domain."}
+      - {name: client_id, doc: "Application, or with host_identity the one of the host's identities that is used."}
       - {name: client_secret, credential: true, doc: Secret of the application.}
       - {name: authority_host, default: "https://login.microsoftonline.com", doc: URL of the authority.}
       - {name: connection_string, credential: true, doc: "Account, key or signature, and BlobEndpoint in one text."}
@@ -162,6 +175,7 @@ clients:
       - {name: credential, credential: true, doc: "client_id:client_secret, with which tokens are fetched."}
       - {name: oauth2-server-uri, doc: "Where tokens are fetched; without it, /v1/oauth/tokens of the catalogue."}
       - {name: scope, default: catalog, doc: Scope of those tokens.}
+      - {name: host_identity, kind: truth, default: "false", doc: "true sends the Google token of the host or pod, as BigLake demands, if the server's --host-identity-domains names the domain."}
       - {name: rest.sigv4-enabled, kind: truth, default: "false", doc: "true signs requests with the keys of the S3 client, as Glue and S3 Tables demand."}
       - {name: rest.signing-name, default: execute-api, doc: "Service of that signature, such as glue or s3tables."}
       - {name: rest.signing-region, doc: "Region of that signature; without it, that of the S3 client."}

@@ -1,8 +1,8 @@
 # `make gates` fails above these limits, which keep the build and the tests cheap. The sizes are those of `make build`
 # on linux/amd64. Raising a limit takes a reason in the commit.
-modules of nervix-server: 111
+modules of nervix-server: 128
 modules of nervix-cli: 118
-kilobytes of nervix-server: 119500
+kilobytes of nervix-server: 129000
 kilobytes of nervix-cli: 107500
 kilobytes of our object files: 380000
 test binaries: 201

@@ -37,6 +37,9 @@ var guarded = []struct {
 }{
 	{"runtime/connector/remote", []string{"runtime/connector/*", "runtime/codec/confluent"}},
 	{"runtime/connector/clienttls", []string{"runtime/connector/*", "runtime/codec/confluent", "controlplane", "cmd", "tools"}},
+	{"runtime/connector/amazon", []string{"runtime/connector/*"}},
+	// The credential packages of the clouds are large, and read the environment.
+	{"runtime/hostidentity", []string{"cmd/nervix-server"}},
 	{"runtime/connector/pushed", []string{"runtime/connector/*"}},
 	{"runtime/connector/connectortest", nil},
 	{"runtime/connector/table", []string{"runtime/connector/*"}},
