@@ -59,7 +59,12 @@ func (b *Backlog) Unsubscribed() {
 	b.away.CompareAndSwap(nil, &absence{time.Now(), "the time between its last subscription and this one was about "})
 }
 
-// Back reports the gap since Away or Unsubscribed, also if that was a predecessor's. It is safe for concurrent use.
+// Denied is Away for a subscription that the other side does not allow.
+func (b *Backlog) Denied() {
+	b.away.CompareAndSwap(nil, &absence{time.Now(), "the server denied the subscription for "})
+}
+
+// Back reports the gap since Away, Unsubscribed or Denied, also if that was a predecessor's. It is safe for concurrent use.
 func (b *Backlog) Back(notices *Notices) {
 	if away := b.away.Swap(nil); away != nil {
 		notices.Gap(0, away.what+time.Since(away.since).Round(time.Millisecond).String()+

@@ -37,7 +37,8 @@
 // # Adding a connector
 //
 //  1. Add its rule to spec/nspl, its entry to spec/connector, and a variant of one name to Source or Sink in both
-//     spec/model and spec/revision. Run "make generate".
+//     spec/model and spec/revision. Give the settings of its client their kinds in spec/connector/client.yaml.
+//     Run "make generate".
 //  2. Write a package below this one with a SourceOpener, or a SinkOpener of a ConnectingSink. A sink with VALUES gets a
 //     Row in each message; it implements table.Database and leaves the rest to table.NewSink. One with COMMIT EACH gets a Part.
 //  3. Add the four methods that the compiler asks for: the lowering in controlplane/planner/connector.go, the

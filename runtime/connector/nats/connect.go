@@ -32,12 +32,8 @@ var form = remote.Form{Setting: "addr", Plain: "nats", Secure: "tls", Bare: true
 // System offers sources and sinks for NATS. The clients of sources also get the given options, such as a dialer.
 func System(options ...nats.Option) connector.System {
 	return connector.System{
-		OpenSource: func(ctx context.Context, config connector.SourceConfig) (connector.Source, error) {
-			opened, err := openSource(ctx, config)
-			if s, ok := opened.(*source); ok {
-				s.dialer.options = append(s.dialer.options, options...)
-			}
-			return opened, err
+		OpenSource: func(_ context.Context, config connector.SourceConfig) (connector.Source, error) {
+			return openSource(config, options)
 		},
 		OpenSink: openSink,
 	}

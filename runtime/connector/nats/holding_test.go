@@ -1,12 +1,10 @@
 package nats
 
 import (
-	"context"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
 )
@@ -18,13 +16,7 @@ func TestPendingMessagesAreHeld(t *testing.T) {
 	for name, held := range map[string]bool{"blocked": false, "held": true} {
 		t.Run(name, func(t *testing.T) {
 			holdings, graph := &connectortest.Holdings{}, &connectortest.Graph{}
-			source, err := System().OpenSource(context.Background(), connector.SourceConfig{
-				Domain: "d", Ingestor: "i", Client: client(s.ClientURL()), Holding: holdings.Watch,
-				Quiesce: revision.Quiesce{Mode: revision.QuiesceModeBuffer, MaxBytes: 1 << 20},
-				Source:  &revision.NatsSource{Subject: "in", QueueGroup: "g", Instances: 1},
-			})
-			require.NoError(t, err)
-			end := run(t, source, graph)
+			end := run(t, open(t, s.ClientURL(), connector.SourceConfig{Holding: holdings.Watch, Quiesce: buffering}, 1), graph)
 			var release func()
 			if held {
 				release = graph.Hold()
@@ -36,7 +28,11 @@ func TestPendingMessagesAreHeld(t *testing.T) {
 				records[i] = "0123456789"
 			}
 			publish(t, conn, records...)
-			eventually(t, func() bool { return holdings.Bytes() == 30_000 })
+			// A message that still waits in the inbox also counts its subject and 64 bytes.
+			eventually(t, func() bool {
+				bytes := holdings.Bytes()
+				return bytes == 30_000 || !held && bytes > 30_000 && (bytes-30_000)%66 == 0
+			})
 			release()
 			eventually(t, func() bool { return len(graph.Records()) == len(records) })
 			publish(t, conn, "more")

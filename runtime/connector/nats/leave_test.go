@@ -11,6 +11,8 @@ import (
 	"nervix/runtime/connector/connectortest"
 )
 
+var buffering = revision.Quiesce{Mode: revision.QuiesceModeBuffer, MaxBytes: 1 << 20}
+
 func TestSuccessorAdmitsWhatWasReceived(t *testing.T) {
 	for name, obstruct := range map[string]func(*connectortest.Graph) func(){
 		"buffered by a hold": (*connectortest.Graph).Hold, "behind backpressure": (*connectortest.Graph).Block,
@@ -20,13 +22,7 @@ func TestSuccessorAdmitsWhatWasReceived(t *testing.T) {
 			conn, graph := connect(t, s), &connectortest.Graph{}
 			backlog := &connector.Backlog{Lost: func(records int) { t.Errorf("%d records are lost", records) }}
 			start := func() (end func()) {
-				source, err := System().OpenSource(t.Context(), connector.SourceConfig{
-					Domain: "d", Ingestor: "i", Client: client(s.ClientURL()), Backlog: backlog,
-					Quiesce: revision.Quiesce{Mode: revision.QuiesceModeBuffer, MaxBytes: 1 << 20},
-					Source:  &revision.NatsSource{Subject: "in", QueueGroup: "g", Instances: 1},
-				})
-				require.NoError(t, err)
-				return run(t, source, graph)
+				return run(t, open(t, s.ClientURL(), connector.SourceConfig{Backlog: backlog, Quiesce: buffering}, 1), graph)
 			}
 			end := start()
 			publish(t, conn, "1")
@@ -58,6 +54,7 @@ func TestWhatIsPublishedBetweenTwoSourcesArrivesOnce(t *testing.T) {
 	backlog := &connector.Backlog{Lost: func(records int) { lost += records }}
 	backlog.Continued.Store(true)
 	var sent []string
+	var heard connectortest.Heard
 	send := func() {
 		for range 10 {
 			sent = append(sent, strconv.Itoa(len(sent)))
@@ -72,16 +69,13 @@ func TestWhatIsPublishedBetweenTwoSourcesArrivesOnce(t *testing.T) {
 		{QueueGroup: "other", Instances: 1},
 	} {
 		plan.Subject = "in"
-		source, err := System().OpenSource(t.Context(), connector.SourceConfig{
-			Domain: "d", Ingestor: "i", Client: client(s.ClientURL()), Backlog: backlog, Source: &plan,
-			Quiesce: revision.Quiesce{Mode: revision.QuiesceModeBuffer, MaxBytes: 1 << 20},
-		})
-		require.NoError(t, err)
-		end := run(t, source, graph)
+		config := connector.SourceConfig{Backlog: backlog, Quiesce: buffering, Source: &plan, Notices: heard.Notices()}
+		end := run(t, open(t, s.ClientURL(), config, 0), graph)
 		send()
 		eventually(t, func() bool { return len(graph.Records()) >= len(sent) })
 		end()
 		require.ElementsMatch(t, sent, graph.Records())
+		require.Equal(t, plan.QueueGroup != "g", len(heard.Gaps()) > 0, "only another queue group interrupts the subscription")
 		send()
 	}
 	require.Equal(t, sent[:30], graph.Records()[:30], "one instance keeps the order")
@@ -98,11 +92,7 @@ func (l foreignLink) Close() { l.backlog.Keep(connector.Payloads{Records: [][]by
 func TestTheLinkOfAnotherSystemIsClosed(t *testing.T) {
 	s, graph, backlog := broker(t, -1, t.TempDir()), &connectortest.Graph{}, &connector.Backlog{}
 	backlog.Leave(foreignLink{backlog})
-	source, err := System().OpenSource(t.Context(), connector.SourceConfig{
-		Client: client(s.ClientURL()), Backlog: backlog, Source: &revision.NatsSource{Subject: "in", QueueGroup: "g", Instances: 1},
-	})
-	require.NoError(t, err)
-	defer run(t, source, graph)()
+	defer run(t, open(t, s.ClientURL(), connector.SourceConfig{Backlog: backlog}, 1), graph)()
 	publish(t, connect(t, s), "2")
 	eventually(t, func() bool { return len(graph.Records()) > 0 })
 	require.Equal(t, "1", graph.Records()[0])

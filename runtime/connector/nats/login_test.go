@@ -12,6 +12,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
 )
 
@@ -55,9 +56,7 @@ func TestLoginsByKeys(t *testing.T) {
 
 func TestRecordsComeWithTheirSubjects(t *testing.T) {
 	s, graph := broker(t, -1, t.TempDir()), &connectortest.Graph{}
-	opened := open(t, s.ClientURL(), revision.Quiesce{}, 1)
-	opened.(*source).plan.Subject = "*"
-	run(t, opened, graph)
+	run(t, open(t, s.ClientURL(), connector.SourceConfig{Source: &revision.NatsSource{Subject: "*", QueueGroup: "g"}}, 1), graph)
 	publish(t, connect(t, s), "a")
 	eventually(t, func() bool { return len(graph.Records()) == 1 })
 	require.Equal(t, []string{"in"}, graph.Topics())

@@ -1,6 +1,7 @@
 package nats
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -49,11 +50,11 @@ func client(url string, settings ...revision.Setting) *revision.Client {
 	return &revision.Client{Name: "c", System: Name, Settings: append(settings, revision.Setting{Key: "ADDR", Value: url})}
 }
 
-func open(t *testing.T, url string, quiesce revision.Quiesce, instances uint64) connector.Source {
-	source, err := System().OpenSource(context.Background(), connector.SourceConfig{
-		Domain: "d", Ingestor: "i", Client: client(url), Quiesce: quiesce,
-		Source: &revision.NatsSource{Subject: "in", QueueGroup: "g", Instances: instances},
-	})
+// open gives a configuration its client, and a plan unless it has one.
+func open(t *testing.T, url string, config connector.SourceConfig, instances uint64, settings ...revision.Setting) connector.Source {
+	config.Domain, config.Ingestor, config.Client = "d", "i", client(url, settings...)
+	config.Source = cmp.Or[revision.Source](config.Source, &revision.NatsSource{Subject: "in", QueueGroup: "g", Instances: instances})
+	source, err := System().OpenSource(t.Context(), config)
 	require.NoError(t, err)
 	return source
 }
@@ -94,7 +95,7 @@ func eventually(t *testing.T, condition func() bool) {
 func TestInstancesShareTheQueueGroup(t *testing.T) {
 	s := broker(t, -1, t.TempDir())
 	graph, conn := &connectortest.Graph{}, connect(t, s)
-	run(t, open(t, s.ClientURL(), revision.Quiesce{}, 3), graph)
+	run(t, open(t, s.ClientURL(), connector.SourceConfig{}, 3), graph)
 	varz, err := s.Subsz(&server.SubszOptions{Subscriptions: true, Test: "in"})
 	require.NoError(t, err)
 	require.Len(t, varz.Subs, 3)
@@ -107,13 +108,12 @@ func TestSlowConsumerIsReported(t *testing.T) {
 	graph, conn := &connectortest.Graph{}, connect(t, s)
 	release := graph.Block()
 	var dropped atomic.Int64
-	opened := open(t, s.ClientURL(), revision.Quiesce{}, 1)
-	opened.(*source).backlog.Dropped = func(records int, _ connector.DropReason) { dropped.Add(int64(records)) }
-	run(t, opened, graph)
+	backlog := &connector.Backlog{Dropped: func(records int, _ connector.DropReason) { dropped.Add(int64(records)) }}
+	run(t, open(t, s.ClientURL(), connector.SourceConfig{Backlog: backlog}, 1), graph)
 	publish(t, conn, "first")
 	eventually(t, func() bool { return graph.Attempts() == 1 })
 	payload := make([]byte, 4000)
-	flood := pendingBytes/len(payload) + 2000
+	flood := 64<<20/len(payload) + 2000
 	for range flood {
 		require.NoError(t, conn.Publish("in", payload))
 	}

@@ -45,7 +45,7 @@ func TestSourceGoesOnAfterRefusedLogins(t *testing.T) {
 	s := g.broker(t)
 	conn := connect(t, s)
 	g.refusals.Store(3)
-	run(t, open(t, s.ClientURL(), revision.Quiesce{}, 1), graph)
+	run(t, open(t, s.ClientURL(), connector.SourceConfig{}, 1), graph)
 	eventually(t, func() bool {
 		publish(t, conn, "a")
 		return len(graph.Records()) > 0
@@ -64,9 +64,8 @@ func TestSourceSubscribesAgainOnceItMay(t *testing.T) {
 	require.True(t, s.ReadyForConnections(patience))
 	t.Cleanup(func() { stop(s) })
 	var heard connectortest.Heard
-	graph, conn, opened := &connectortest.Graph{}, connect(t, s), open(t, s.ClientURL(), revision.Quiesce{}, 2)
-	opened.(*source).notices = heard.Notices()
-	run(t, opened, graph)
+	graph, conn := &connectortest.Graph{}, connect(t, s)
+	run(t, open(t, s.ClientURL(), connector.SourceConfig{Notices: heard.Notices()}, 2), graph)
 	for round := 1; round <= 2; round++ { // denied from the start, then while it receives
 		eventually(t, func() bool { return errors.Is(graph.State(), nats.ErrPermissionViolation) })
 		require.NoError(t, s.ReloadOptions(options("other")))
@@ -94,7 +93,7 @@ func TestForbiddenSubjectIsNoSuccess(t *testing.T) {
 }
 
 func TestSourceIsBackSoonAfterALongAbsence(t *testing.T) {
-	require.Equal(t, time.Second, open(t, "127.0.0.1:1", revision.Quiesce{}, 1).(*source).dialer.delay(100))
+	require.Equal(t, time.Second, (&dialer{retry: reconnect}).delay(100))
 }
 
 func TestJetStreamFailsOnlyWhatItCanNeverStore(t *testing.T) {

@@ -51,12 +51,7 @@ func files(directory string) []revision.Setting {
 }
 
 func openWith(t *testing.T, url string, settings ...revision.Setting) connector.Source {
-	source, err := System().OpenSource(context.Background(), connector.SourceConfig{
-		Domain: "d", Ingestor: "i", Client: client(url, settings...),
-		Source: &revision.NatsSource{Subject: "in", QueueGroup: "g", Instances: 1},
-	})
-	require.NoError(t, err)
-	return source
+	return open(t, url, connector.SourceConfig{}, 1, settings...)
 }
 
 func openSinkWith(t *testing.T, url string, settings ...revision.Setting) connector.Sink {

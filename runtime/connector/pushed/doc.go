@@ -1,4 +1,4 @@
-// Package pushed is the source of a system that pushes messages to its subscribers, such as MQTT and Redis.
+// Package pushed is the source of a system that pushes messages to its subscribers, such as MQTT, NATS and Redis.
 //
 // The connector of such a system gives one function, which connects, subscribes and receives. This package
 // does the rest: it reconnects, bounds what waits, forms groups, applies ON QUIESCE, repeats failed records,

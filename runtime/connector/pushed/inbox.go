@@ -46,6 +46,8 @@ type Inbox struct {
 	// overrun is told the total of dropped messages after each; nil where a full inbox makes the system wait.
 	overrun func(dropped uint64)
 	slab    []byte // belongs to Put
+	// Interrupted tells of a lost connection that Receive makes again by itself, and then calls subscribed once more.
+	Interrupted func(err error, delay time.Duration)
 
 	mu      sync.Mutex
 	queue   []Message
@@ -109,7 +111,13 @@ func (b *Inbox) copy(payload []byte) []byte {
 	return slices.Clip(b.slab[len(b.slab)-len(payload):])
 }
 
-func weight(message Message) int64 { return int64(len(message.Payload)+len(message.Topic)) + overhead }
+func weight(message Message) int64 {
+	size := len(message.Payload) + len(message.Topic) + overhead
+	for _, header := range message.Headers {
+		size += len(header.Name) + len(header.Value)
+	}
+	return int64(size)
+}
 
 func wake(sleeper chan struct{}) {
 	select {

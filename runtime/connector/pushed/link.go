@@ -3,6 +3,7 @@ package pushed
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"math"
 	"slices"
@@ -36,6 +37,7 @@ type link struct {
 	receivers sync.WaitGroup
 	tried     sync.WaitGroup // done when each instance has made its first attempt
 	notices   *connector.Notices
+	version   [sha256.Size]byte // of the client, whose files the connections have read
 	// attempted is closed when the first attempt of instance 0 has ended, and stands when it has subscribed.
 	attempted, stands chan struct{}
 
@@ -49,6 +51,7 @@ type link struct {
 func newLink(ctx context.Context, owner *source) *link {
 	count := owner.subscription.Instances + owner.subscription.Leavers
 	l := &link{owner: owner, faults: make([]fault, 2*count), notices: owner.config.Notices, attempted: make(chan struct{}), stands: make(chan struct{})}
+	l.version = connector.Version(owner.config.Client)
 	ctx, l.stop = context.WithCancel(context.WithoutCancel(ctx))
 	for n := range count {
 		var overrun func(uint64)
@@ -82,6 +85,13 @@ func (l *link) adopt(owner *source) {
 	l.report(fault{})
 }
 
+// sound reports whether every instance is subscribed.
+func (l *link) sound() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return !slices.ContainsFunc(l.faults[:len(l.inboxes)], func(f fault) bool { return f.err != nil })
+}
+
 func (l *link) holds() (total int64) {
 	for _, inbox := range l.inboxes {
 		bytes, _ := inbox.state()
@@ -105,6 +115,12 @@ func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 		defer time.AfterFunc(subscription.Startup, tried).Stop()
 	}
 	backlog := l.inboxes[n].backlog
+	l.inboxes[n].Interrupted = func(err error, delay time.Duration) {
+		if !subscription.Keeps {
+			backlog.Away()
+		}
+		l.note(n, fault{err, delay})
+	}
 	for backoff := connector.NewBackoff(cmp.Or(subscription.Retry, reconnect)); ; {
 		var since time.Time
 		err := subscription.Receive(ctx, n, l.inboxes[n], func() {

@@ -28,7 +28,8 @@ type Subscription struct {
 	Retry revision.Retry
 	// Startup bounds how long the start of the source waits for a first attempt; 0 waits for its end.
 	Startup time.Duration
-	// Key is comparable. A successor with the same key and client takes over the connections.
+	// Key is comparable. A successor with the same key and client takes over the connections. If only the number of
+	// instances differs, they end once its own have subscribed.
 	Key any
 	// Receive connects the numbered instance, calls subscribed once the system delivers to it, and puts messages
 	// into the inbox. It returns why the connection ended. After the end of the context it returns within a bounded
@@ -52,12 +53,15 @@ func NewSource(config connector.SourceConfig, subscription Subscription) connect
 // Run receives and admits until the context ends.
 func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	s.ReportTo(admission)
-	l := s.link(ctx)
+	l, relieved := s.link(ctx)
 	var starting sync.WaitGroup
 	starting.Go(func() {
 		l.tried.Wait()
 		s.MarkReady()
 	})
+	if relieved != nil {
+		s.relieve(ctx, relieved, l)
+	}
 	// What the predecessor left is older than everything that arrives.
 	err := s.config.Backlog.Admit(ctx, admission)
 	if err == nil {
@@ -87,18 +91,37 @@ func (s *source) started() bool {
 	}
 }
 
-// link takes over the link of a predecessor that listened to the same, or makes one.
-func (s *source) link(ctx context.Context) *link {
+// link takes over the link of a predecessor that listened to the same, or makes one. One that fails is not taken over
+// once the files of the client are renewed. relieved is a link that differs only in the number of instances.
+func (s *source) link(ctx context.Context) (own, relieved *link) {
 	left := s.config.Backlog.Claim()
-	if l, is := left.(*link); is && l.owner.subscription.Key == s.subscription.Key && l.owner.config.Client.Equal(s.config.Client) {
+	l, is := left.(*link)
+	same := is && l.owner.subscription.Key == s.subscription.Key && l.owner.config.Client.Equal(s.config.Client) &&
+		(l.sound() || l.version == connector.Version(s.config.Client))
+	switch {
+	case same && l.owner.subscription.Instances != s.subscription.Instances:
+		return newLink(ctx, s), l
+	case same:
 		l.adopt(s)
 		s.MarkReady()
-		return l
-	}
-	if left != nil {
+		return l, nil
+	case left != nil:
 		left.Close()
 	}
-	return newLink(ctx, s)
+	return newLink(ctx, s), nil
+}
+
+// relieve closes a link once another has tried to subscribe. If that has succeeded, there was no gap.
+func (s *source) relieve(ctx context.Context, relieved, own *link) {
+	select {
+	case <-s.Ready():
+	case <-ctx.Done():
+	}
+	covered := s.started()
+	relieved.Close()
+	if covered && own.sound() {
+		s.config.Backlog.Back(nil)
+	}
 }
 
 // deliver runs the instances. Each puts back what it has not settled.
