@@ -144,11 +144,42 @@ func (c *TimeoutGroup) Fields() []Field {
 type Kafka struct {
 	KeysGroup
 	RoleGroup
+	// SecurityProtocol: plaintext, ssl, sasl_plaintext or sasl_ssl.
+	SecurityProtocol string
+	// SASLMechanism: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER or AWS_MSK_IAM. Needed for sasl_plaintext and sasl_ssl.
+	SASLMechanism string
+	// SASLUsername: User of the mechanism.
+	SASLUsername string
+	// SASLPassword: Password of the mechanism.
+	SASLPassword string
+	// SASLOauthbearerMethod: oidc, which is the only method: tokens are fetched by the client credentials of OAuth 2.
+	SASLOauthbearerMethod string
+	// SASLOauthbearerTokenEndpointURL: Where tokens are fetched.
+	SASLOauthbearerTokenEndpointURL string
+	// SASLOauthbearerClientID: Name of the client there.
+	SASLOauthbearerClientID string
+	// SASLOauthbearerClientSecret: Its secret.
+	SASLOauthbearerClientSecret string
+	// SASLOauthbearerScope: Scopes with blanks between.
+	SASLOauthbearerScope string
+	// SASLOauthbearerExtensions: Sent to the broker with the token, such as logicalCluster=lkc-1,identityPoolId=pool-1.
+	SASLOauthbearerExtensions string
 }
 
 // Fields implements Struct.
 func (c *Kafka) Fields() []Field {
-	fields := []Field{}
+	fields := []Field{
+		{Name: "security.protocol", Into: &c.SecurityProtocol, Default: "plaintext", Choices: []string{"plaintext", "ssl", "sasl_plaintext", "sasl_ssl"}},
+		{Name: "sasl.mechanism", Into: &c.SASLMechanism, Alias: "sasl.mechanisms"},
+		{Name: "sasl.username", Into: &c.SASLUsername, Verbatim: true},
+		{Name: "sasl.password", Into: &c.SASLPassword, Verbatim: true},
+		{Name: "sasl.oauthbearer.method", Into: &c.SASLOauthbearerMethod},
+		{Name: "sasl.oauthbearer.token.endpoint.url", Into: &c.SASLOauthbearerTokenEndpointURL},
+		{Name: "sasl.oauthbearer.client.id", Into: &c.SASLOauthbearerClientID},
+		{Name: "sasl.oauthbearer.client.secret", Into: &c.SASLOauthbearerClientSecret},
+		{Name: "sasl.oauthbearer.scope", Into: &c.SASLOauthbearerScope},
+		{Name: "sasl.oauthbearer.extensions", Into: &c.SASLOauthbearerExtensions},
+	}
 	fields = append(fields, c.KeysGroup.Fields()...)
 	fields = append(fields, c.RoleGroup.Fields()...)
 	return fields

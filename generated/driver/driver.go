@@ -38,7 +38,7 @@ const (
 
 // Files has the settings that name a local file or directory, by the System of a client.
 var Files = map[string][]string{
-	"KAFKA":        {"ssl.ca.location", "ssl.certificate.location", "ssl.key.location", "schema.registry.ssl.ca.location", "schema.registry.ssl.certificate.location", "schema.registry.ssl.key.location", "schema.directory"},
+	"KAFKA":        {"ssl.ca.location", "ssl.certificate.location", "ssl.key.location", "https.ca.location", "schema.registry.ssl.ca.location", "schema.registry.ssl.certificate.location", "schema.registry.ssl.key.location", "schema.directory"},
 	"PULSAR":       {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"HTTP":         {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"SENTRY":       {"tls_ca_file", "tls_cert_file", "tls_key_file"},

@@ -15,7 +15,7 @@ import (
 // clue finds what may be told of an error of the libraries. They repeat whole answers, which may hold credentials, and
 // most of them keep only the text of a cause.
 var clue = regexp.MustCompile(strings.Join([]string{
-	`(?i:status ?code|response|returned|fetch token):? (?P<status>\d{3})\b`,
+	`(?i:status ?code|response|received|fetch token):? (?P<status>\d{3})\b`,
 	`(AADSTS\d+)`,
 	`"error": ?"([a-z_]{1,40})"`,
 	`(no EC2 IMDS role found|no (?:client|tenant) ID specified|role ARN is not set|isn't assigned to this resource|not defined|holds no token)`,

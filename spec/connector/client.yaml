@@ -43,7 +43,7 @@ clients:
     settings:
       - {name: bootstrap.servers, alias: metadata.broker.list, address: true, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
       - {name: auto.offset.reset, only: ingestor, doc: "Where a reader without an offset begins: earliest, latest or error. Without it, latest, which skips what the topic already holds; but a reader whose offset the topic no longer has goes on at the oldest record."}
-      - {name: security.protocol, default: plaintext, doc: "plaintext, ssl, sasl_plaintext or sasl_ssl."}
+      - {name: security.protocol, kind: choice, choices: [plaintext, ssl, sasl_plaintext, sasl_ssl], default: plaintext, doc: "plaintext, ssl, sasl_plaintext or sasl_ssl."}
       - {name: ssl.ca.location, needs: [security.protocol, ssl, sasl_ssl], file: true, doc: "File or directory with certificates of trusted authorities; those of the system without one, or with probe."}
       - {name: ssl.ca.pem, needs: [security.protocol, ssl, sasl_ssl], credential: true, doc: Certificates of trusted authorities as text.}
       - {name: ssl.certificate.location, needs: [security.protocol, ssl, sasl_ssl], file: true, doc: File with the own certificate; only with a key.}
@@ -53,9 +53,17 @@ clients:
       - {name: ssl.key.password, needs: [security.protocol, ssl, sasl_ssl], credential: true, doc: Password of an encrypted PKCS 8 key.}
       - {name: enable.ssl.certificate.verification, default: "true", doc: "false accepts any certificate."}
       - {name: ssl.endpoint.identification.algorithm, default: https, doc: "https checks the host name of the certificate, none does not."}
-      - {name: sasl.mechanism, alias: sasl.mechanisms, needs: [security.protocol, sasl_plaintext, sasl_ssl], doc: "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512. Needed for sasl_plaintext and sasl_ssl."}
-      - {name: sasl.username, needs: [security.protocol, sasl_plaintext, sasl_ssl], credential: true, doc: User of the mechanism.}
-      - {name: sasl.password, needs: [security.protocol, sasl_plaintext, sasl_ssl], credential: true, doc: Password of the mechanism.}
+      - {name: sasl.mechanism, kind: text, alias: sasl.mechanisms, needs: [security.protocol, sasl_plaintext, sasl_ssl], doc: "PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER or AWS_MSK_IAM. Needed for sasl_plaintext and sasl_ssl."}
+      - {name: sasl.username, kind: verbatim, needs: [security.protocol, sasl_plaintext, sasl_ssl], credential: true, doc: User of the mechanism.}
+      - {name: sasl.password, kind: verbatim, needs: [security.protocol, sasl_plaintext, sasl_ssl], credential: true, doc: Password of the mechanism.}
+      - {name: sasl.oauthbearer.method, kind: text, needs: [sasl.mechanism, oauthbearer], doc: "oidc, which is the only method: tokens are fetched by the client credentials of OAuth 2."}
+      - {name: sasl.oauthbearer.token.endpoint.url, kind: text, needs: [sasl.mechanism, oauthbearer], url: true, doc: Where tokens are fetched.}
+      - {name: sasl.oauthbearer.client.id, kind: text, needs: [sasl.mechanism, oauthbearer], credential: true, doc: Name of the client there.}
+      - {name: sasl.oauthbearer.client.secret, kind: text, needs: [sasl.mechanism, oauthbearer], credential: true, doc: Its secret.}
+      - {name: sasl.oauthbearer.scope, kind: text, needs: [sasl.mechanism, oauthbearer], doc: Scopes with blanks between.}
+      - {name: sasl.oauthbearer.extensions, kind: text, needs: [sasl.mechanism, oauthbearer], doc: "Sent to the broker with the token, such as logicalCluster=lkc-1,identityPoolId=pool-1."}
+      - {name: https.ca.location, needs: [sasl.mechanism, oauthbearer], file: true, doc: "File or directory with the authorities of the token endpoint; those of the system without one, or with probe."}
+      - {name: https.ca.pem, needs: [sasl.mechanism, oauthbearer], credential: true, doc: Those authorities as text.}
       - {name: request.timeout.ms, only: emitter, most: 2147483647, doc: Longest wait of a broker for its replicas.}
       - {name: metadata.max.age.ms, most: 86400000, doc: Time between refreshes of metadata; at least 5 s and at most an hour are used.}
       - {name: connections.max.idle.ms, most: 2147483647, doc: "Idle time that closes a connection; 15 minutes for 0, and at most."}

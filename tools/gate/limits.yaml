@@ -2,7 +2,7 @@
 # on linux/amd64. Raising a limit takes a reason in the commit.
 modules of nervix-server: 128
 modules of nervix-cli: 118
-kilobytes of nervix-server: 129000
+kilobytes of nervix-server: 124500
 kilobytes of nervix-cli: 107500
 kilobytes of our object files: 380000
 test binaries: 201

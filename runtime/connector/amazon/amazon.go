@@ -45,8 +45,7 @@ func Credentials(settings connector.Settings, host connector.HostIdentity, keys 
 	case role.HostIdentity:
 		return func(ctx context.Context) (aws.Credentials, error) {
 			lent, err := host.Amazon(ctx, role.RoleArn, role.RoleExternalID)
-			// They count as expired, so that a cache of the SDK asks again each time.
-			return aws.Credentials{AccessKeyID: lent.ID, SecretAccessKey: lent.Secret, SessionToken: lent.SessionToken, CanExpire: true}, err
+			return aws.Credentials{AccessKeyID: lent.ID, SecretAccessKey: lent.Secret, SessionToken: lent.SessionToken}, err
 		}, nil
 	case !stored:
 		return nil, nil

@@ -26,7 +26,7 @@ func TestNumericSettingsWorkAtTheirBounds(t *testing.T) {
 		settings = append(settings, name, strconv.FormatUint(most, 10))
 	}
 	for _, use := range []use{consuming, producing} {
-		options, err := clientOptions(client("unused.test:9092", settings...), use)
+		options, err := clientOptions(client("unused.test:9092", settings...), nil, use)
 		require.NoError(t, err)
 		require.NoError(t, kgo.ValidateOpts(options...))
 	}

@@ -9,13 +9,13 @@ import (
 
 // CheckSource implements connector.Check.
 func CheckSource(client *revision.Client, _ bool) error {
-	_, err := clientOptions(client, consuming)
+	_, err := clientOptions(client, nil, consuming)
 	return err
 }
 
 // CheckSink implements connector.Check.
 func CheckSink(client *revision.Client, confirmed bool) error {
-	if _, err := clientOptions(client, producing); err != nil {
+	if _, err := clientOptions(client, nil, producing); err != nil {
 		return err
 	}
 	settings := connector.SettingsOf(client)

@@ -172,18 +172,13 @@ func TestOnlyAMovedStartMakesAHoleAGap(t *testing.T) {
 
 func TestBatchesAreNotCompressedUnlessAskedFor(t *testing.T) {
 	config := connector.SinkConfig{Client: client("127.0.0.1:1")}
-	options, err := clientOptions(config.Client, producing)
+	options, err := clientOptions(config.Client, nil, producing)
 	require.NoError(t, err)
 	p := &producer{config: config, options: options}
 	require.NoError(t, p.open())
 	defer p.close()
 	require.Equal(t, []kgo.CompressionCodec{kgo.NoCompression()}, p.client.OptValue(kgo.ProducerBatchCompression))
 	require.ErrorContains(t, p.explain(kerr.UnsupportedForMessageFormat), "'compression.type'")
-}
-
-func TestAnUnknownMechanismNamesThoseThatExist(t *testing.T) {
-	_, err := clientOptions(client("h", "security.protocol", "sasl_ssl", "sasl.mechanism", "OAUTHBEARER", "sasl.oauthbearer.method", "oidc"), producing)
-	require.ErrorContains(t, err, "'sasl.mechanism' must be PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512")
 }
 
 func TestAGroupThatHasLostItsOffsetsIsNotTakenForANewOne(t *testing.T) {

@@ -264,7 +264,7 @@ func TestSettings(t *testing.T) {
 		{[]string{"compression.type", "rar"}, failure.CodeConnectorSetting, producing},
 		{[]string{"message.max.bytes", "0"}, failure.CodeConnectorSetting, producing},
 	} {
-		_, err := clientOptions(client("h:1", c.settings...), c.use)
+		_, err := clientOptions(client("h:1", c.settings...), nil, c.use)
 		require.ErrorIs(t, err, c.code, c.settings)
 		require.NotContains(t, err.Error(), "secret")
 	}

@@ -184,7 +184,7 @@ func TestTheValuesOfLibrdkafkaAreAccepted(t *testing.T) {
 		ssl.engine.id=dynamic ssl.cipher.suites= metadata.max.age.ms=1 metadata.max.age.ms=3000 isolation.level=READ_COMMITTED`) {
 		for _, use := range []use{consuming, producing} {
 			name, value, _ := strings.Cut(setting, "=")
-			options, err := clientOptions(client(at, "security.protocol", "ssl", name, value), use)
+			options, err := clientOptions(client(at, "security.protocol", "ssl", name, value), nil, use)
 			require.NoError(t, err, setting)
 			require.NoError(t, kgo.ValidateOpts(options...), setting)
 		}

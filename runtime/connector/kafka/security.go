@@ -1,15 +1,20 @@
 package kafka
 
 import (
+	"cmp"
+	"context"
 	"slices"
 	"strings"
 
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/sasl"
+	"github.com/twmb/franz-go/pkg/sasl/aws"
 	"github.com/twmb/franz-go/pkg/sasl/plain"
 	"github.com/twmb/franz-go/pkg/sasl/scram"
 
+	"nervix/generated/clientconfig"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/amazon"
 	"nervix/runtime/connector/clienttls"
 )
 
@@ -20,22 +25,19 @@ var certificates = clienttls.Names{
 	KeyFile: "ssl.key.location", Key: "ssl.key.pem", Password: "ssl.key.password",
 }
 
-// securing are the properties that protect connections.
+// securing are the properties of TLS.
 var securing = []string{
-	"security.protocol", "enable.ssl.certificate.verification", "ssl.endpoint.identification.algorithm",
-	"sasl.mechanism", "sasl.username", "sasl.password",
+	"enable.ssl.certificate.verification", "ssl.endpoint.identification.algorithm",
 	"ssl.ca.location", "ssl.ca.pem", "ssl.certificate.location", "ssl.certificate.pem", "ssl.key.location", "ssl.key.pem", "ssl.key.password",
 }
 
 // security maps the protection of connections and tells the protocol.
-func security(settings connector.Settings, values map[string]string) (protocol string, options []kgo.Opt, err error) {
-	switch protocol = strings.ToLower(values["security.protocol"]); protocol {
-	case "":
-		protocol = "plaintext"
-	case "plaintext", "ssl", "sasl_plaintext", "sasl_ssl":
-	default:
-		return "", nil, settings.Invalid("security.protocol", "must be plaintext, ssl, sasl_plaintext or sasl_ssl")
+func security(settings connector.Settings, host connector.HostIdentity, values map[string]string) (protocol string, options []kgo.Opt, err error) {
+	var given clientconfig.Kafka
+	if err := settings.Read(&given); err != nil {
+		return "", nil, err
 	}
+	protocol = given.SecurityProtocol
 	if strings.HasSuffix(protocol, "ssl") {
 		encryption, err := encryption(settings, values)
 		if err != nil {
@@ -44,23 +46,26 @@ func security(settings connector.Settings, values map[string]string) (protocol s
 		options = append(options, encryption)
 	}
 	if strings.HasPrefix(protocol, "sasl_") {
-		mechanism, err := mechanism(settings, values)
-		if err != nil {
+		mechanism, err := mechanism(settings, host, &given)
+		if err = cmp.Or(err, known(settings, "sasl.")); err != nil {
 			return "", nil, err
 		}
 		options = append(options, kgo.SASL(mechanism))
+	}
+	if given.HostIdentity && (!strings.HasPrefix(protocol, "sasl_") || !strings.EqualFold(given.SASLMechanism, "AWS_MSK_IAM")) {
+		return "", nil, settings.Invalid("host_identity", "needs security.protocol sasl_ssl and sasl.mechanism AWS_MSK_IAM")
 	}
 	return protocol, options, nil
 }
 
 // known refuses properties of a family that nothing here obeys: to ignore what protects would be worse.
 func known(settings connector.Settings, family string) error {
+	obeyed := slices.Clone(securing)
+	for _, field := range new(clientconfig.Kafka).Fields() {
+		obeyed = append(obeyed, field.Name, field.Alias)
+	}
 	for _, key := range settings.Keys() {
-		name := key
-		if alias, ok := aliases[key]; ok {
-			name = alias
-		}
-		if strings.HasPrefix(name, family) && !slices.Contains(securing, name) && !asksNothing(name, settings.Get(key)) {
+		if strings.HasPrefix(key, family) && !slices.Contains(obeyed, key) && !asksNothing(key, settings.Get(key)) {
 			return settings.Invalid(key, "is not supported")
 		}
 	}
@@ -71,10 +76,18 @@ func known(settings connector.Settings, family string) error {
 func asksNothing(name, value string) bool {
 	defaults := map[string]string{
 		"ssl.engine.id": "dynamic", "ssl.ca.certificate.stores": "Root", "sasl.kerberos.service.name": "kafka",
-		"sasl.kerberos.principal": "kafkaclient", "sasl.kerberos.min.time.before.relogin": "60000", "sasl.oauthbearer.method": "default",
+		"sasl.kerberos.principal": "kafkaclient", "sasl.kerberos.min.time.before.relogin": "60000", "sasl.oauthbearer.grant.type": "client_credentials",
 	}
 	value = strings.TrimSpace(value)
 	return value == "" || value == defaults[name]
+}
+
+// probing leaves out a file of authorities that stands for those of the system.
+func probing(settings connector.Settings, names clienttls.Names) clienttls.Names {
+	if strings.TrimSpace(settings.Get(names.AuthoritiesFile)) == "probe" {
+		names.AuthoritiesFile = ""
+	}
+	return names
 }
 
 // encryption maps the properties of TLS.
@@ -82,11 +95,7 @@ func encryption(settings connector.Settings, values map[string]string) (kgo.Opt,
 	if err := known(settings, "ssl."); err != nil {
 		return nil, err
 	}
-	names := certificates
-	if values["ssl.ca.location"] == "probe" { // the authorities of the system
-		names.AuthoritiesFile = ""
-	}
-	config, err := clienttls.Config(settings, names)
+	config, err := clienttls.Config(settings, probing(settings, certificates))
 	if err != nil {
 		return nil, err
 	}
@@ -107,26 +116,40 @@ func encryption(settings connector.Settings, values map[string]string) (kgo.Opt,
 	return kgo.DialTLSConfig(config), nil
 }
 
-// mechanism maps the properties of SASL. Names and passwords are taken as they are, blanks included.
-func mechanism(settings connector.Settings, values map[string]string) (sasl.Mechanism, error) {
-	chosen := strings.ToUpper(values["sasl.mechanism"])
-	if !slices.Contains([]string{"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"}, chosen) {
-		return nil, settings.Invalid("sasl.mechanism", "must be PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512")
+// mechanism maps the properties of SASL.
+func mechanism(settings connector.Settings, host connector.HostIdentity, given *clientconfig.Kafka) (sasl.Mechanism, error) {
+	user, password, missing := given.SASLUsername, given.SASLPassword, required(settings, "sasl.username", "sasl.password")
+	switch strings.ToUpper(given.SASLMechanism) {
+	case "PLAIN":
+		return plain.Auth{User: user, Pass: password}.AsMechanism(), missing
+	case "SCRAM-SHA-256":
+		return scram.Auth{User: user, Pass: password}.AsSha256Mechanism(), missing
+	case "SCRAM-SHA-512":
+		return scram.Auth{User: user, Pass: password}.AsSha512Mechanism(), missing
+	case "OAUTHBEARER":
+		if !slices.Contains([]string{"", "default", "oidc"}, strings.ToLower(given.SASLOauthbearerMethod)) {
+			return nil, settings.Invalid("sasl.oauthbearer.method", "must be oidc")
+		}
+		return newBearer(settings, given)
+	case "AWS_MSK_IAM":
+		credentials, err := amazon.Credentials(settings, host, given.KeysGroup, given.RoleGroup)
+		if err == nil && credentials == nil {
+			err = settings.Invalid("sasl.mechanism", "needs host_identity or an access key for AWS_MSK_IAM")
+		}
+		return aws.ManagedStreamingIAM(func(ctx context.Context) (aws.Auth, error) {
+			keys, err := credentials(ctx)
+			return aws.Auth{AccessKey: keys.AccessKeyID, SecretKey: keys.SecretAccessKey, SessionToken: keys.SessionToken, UserAgent: "nervix"}, err
+		}), err
 	}
-	if err := known(settings, "sasl."); err != nil {
-		return nil, err
-	}
-	for _, name := range []string{"sasl.username", "sasl.password"} {
+	return nil, settings.Invalid("sasl.mechanism", "must be PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER or AWS_MSK_IAM")
+}
+
+// required fails for the first of the settings that is blank.
+func required(settings connector.Settings, names ...string) error {
+	for _, name := range names {
 		if _, err := settings.Require(name); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	user, password := settings.Get("sasl.username"), settings.Get("sasl.password")
-	switch chosen {
-	case "PLAIN":
-		return plain.Auth{User: user, Pass: password}.AsMechanism(), nil
-	case "SCRAM-SHA-256":
-		return scram.Auth{User: user, Pass: password}.AsSha256Mechanism(), nil
-	}
-	return scram.Auth{User: user, Pass: password}.AsSha512Mechanism(), nil
+	return nil
 }

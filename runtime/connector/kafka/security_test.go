@@ -3,7 +3,11 @@ package kafka
 import (
 	"context"
 	"crypto/tls"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -11,6 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
+	"github.com/twmb/franz-go/pkg/sasl"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
@@ -36,6 +41,13 @@ func certified(directory string) []string {
 
 func login(mechanism, password string) []string {
 	return []string{"security.protocol", "sasl_plaintext", "sasl.mechanisms", mechanism, "sasl.username", "worker", "sasl.password", password}
+}
+
+func bearing(issuer string, more ...string) []string {
+	return append([]string{
+		"security.protocol", "sasl_plaintext", "sasl.mechanism", "OAUTHBEARER", "sasl.oauthbearer.method", "oidc",
+		"sasl.oauthbearer.token.endpoint.url", issuer, "sasl.oauthbearer.client.id", "worker", "sasl.oauthbearer.client.secret", "hunter2",
+	}, more...)
 }
 
 // runWith starts a source with settings and stops it with the test.
@@ -95,6 +107,35 @@ func TestSecuredBothWays(t *testing.T) {
 	}
 }
 
+func TestATokenServesUntilItIsOldOrRefused(t *testing.T) {
+	var issued, life atomic.Int64
+	issuer := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
+		if id, secret, _ := r.BasicAuth(); id+secret+r.FormValue("scope") == "workerhunter2a b" {
+			fmt.Fprintf(w, `{"access_token":"t%d","expires_in":%d}`, issued.Add(1), life.Load())
+		}
+	}))
+	defer issuer.Close()
+	settings := bearing(issuer.URL, "sasl.oauthbearer.scope", "a b", "sasl.oauthbearer.extensions", "pool=p-1, cluster=c")
+	options, err := clientOptions(client("localhost:1", settings...), nil, both)
+	require.NoError(t, err)
+	made, err := kgo.NewClient(options...)
+	require.NoError(t, err)
+	defer made.Close()
+	mechanism := made.OptValue(kgo.SASL).([]sasl.Mechanism)[0]
+	for _, login := range []struct {
+		life             int64
+		token, objection string
+	}{{-1, "t1", ""}, {3600, "t2", ""}, {3600, "t2", `{"status":"invalid_token"}`}, {3600, "t3", ""}, {3600, "t3", ""}} {
+		life.Store(login.life)
+		session, first, err := mechanism.Authenticate(t.Context(), "")
+		require.NoError(t, err)
+		require.Equal(t, "n,,\x01auth=Bearer "+login.token+"\x01cluster=c\x01pool=p-1\x01\x01", string(first))
+		done, _, _ := session.Challenge([]byte(login.objection))
+		require.Equal(t, login.objection == "", done)
+	}
+}
+
 // refusing starts a cluster that lets nobody in, and says so as real brokers do.
 func refusing(t *testing.T) *kfake.Cluster {
 	cluster := broker(t, topic(1), kfake.EnableSASL())
@@ -138,19 +179,25 @@ func TestSecuredRefusals(t *testing.T) {
 func TestSecuritySettingsAreChecked(t *testing.T) {
 	_, directory := certificatetest.Mounted(t)
 	for want, settings := range map[string][]string{
-		"setting 'security.protocol' must be plaintext, ssl, sasl_plaintext or sasl_ssl":        {"security.protocol", "secret"},
-		"setting 'ssl.ca.location' names a file that cannot be read: no such file or directory": {"security.protocol", "ssl", "ssl.ca.location", "/secret"},
-		"setting 'ssl.key.location' is required beside ssl.certificate.location":                certified(directory)[:6],
-		"setting 'ssl.crl.location' is not supported":                                           {"security.protocol", "ssl", "ssl.crl.location", "secret"},
-		"setting 'ssl.endpoint.identification.algorithm' must be https or none":                 {"security.protocol", "ssl", "ssl.endpoint.identification.algorithm", "secret"},
-		"setting 'enable.ssl.certificate.verification' must be true or false":                   {"security.protocol", "ssl", "enable.ssl.certificate.verification", "secret"},
-		"setting 'bootstrap.servers' names another protocol than security.protocol":             {"security.protocol", "ssl", "bootstrap.servers", "plaintext://secret"},
-		"setting 'sasl.mechanism' must be PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512":                login("GSSAPI", "secret"),
-		"setting 'sasl.kerberos.keytab' is not supported":                                       append(login("PLAIN", "secret"), "sasl.kerberos.keytab", "secret"),
-		"needs the setting 'sasl.password'":                                                     login("PLAIN", " "),
-		"needs the setting 'sasl.username'":                                                     append(login("PLAIN", "secret"), "sasl.username", ""),
+		"setting 'security.protocol' must be plaintext, ssl, sasl_plaintext or sasl_ssl":           {"security.protocol", "secret"},
+		"setting 'ssl.ca.location' names a file that cannot be read: no such file or directory":    {"security.protocol", "ssl", "ssl.ca.location", "/secret"},
+		"setting 'ssl.key.location' is required beside ssl.certificate.location":                   certified(directory)[:6],
+		"setting 'ssl.crl.location' is not supported":                                              {"security.protocol", "ssl", "ssl.crl.location", "secret"},
+		"setting 'ssl.endpoint.identification.algorithm' must be https or none":                    {"security.protocol", "ssl", "ssl.endpoint.identification.algorithm", "secret"},
+		"setting 'enable.ssl.certificate.verification' must be true or false":                      {"security.protocol", "ssl", "enable.ssl.certificate.verification", "secret"},
+		"setting 'bootstrap.servers' names another protocol than security.protocol":                {"security.protocol", "ssl", "bootstrap.servers", "plaintext://secret"},
+		"setting 'sasl.mechanism' must be PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER or AWS": login("GSSAPI", "secret"),
+		"setting 'sasl.kerberos.keytab' is not supported":                                          append(login("PLAIN", "secret"), "sasl.kerberos.keytab", "secret"),
+		"needs the setting 'sasl.oauthbearer.token.endpoint.url'":                                  login("oauthbearer", ""),
+		"setting 'sasl.oauthbearer.extensions' must have the form":                                 bearing("http://h", "sasl.oauthbearer.extensions", "auth=secret"),
+		"setting 'sasl.oauthbearer.config' is not supported":                                       bearing("http://h", "sasl.oauthbearer.config", "secret"),
+		"setting 'sasl.mechanism' needs host_identity or an access key":                            login("AWS_MSK_IAM", ""),
+		"setting 'host_identity' needs security.protocol sasl_ssl":                                 append(login("PLAIN", "secret"), "host_identity", "true"),
+		"setting 'host_identity' cannot stand beside a stored key":                                 append(login("AWS_MSK_IAM", ""), "host_identity", "true", "access_key_id", "secret"),
+		"needs the setting 'sasl.password'":                                                        login("PLAIN", " "),
+		"needs the setting 'sasl.username'":                                                        append(login("PLAIN", "secret"), "sasl.username", ""),
 	} {
-		_, err := clientOptions(client("localhost:1", settings...), both)
+		_, err := clientOptions(client("localhost:1", settings...), nil, both)
 		require.ErrorContains(t, err, want)
 		require.NotContains(t, err.Error(), "secret")
 		require.ErrorIs(t, err, failure.ClassExternal)
@@ -161,7 +208,7 @@ func TestSecuritySettingsAreChecked(t *testing.T) {
 		{"bootstrap.servers", "PLAINTEXT://h:1, h:2"},
 		{"security.protocol", "SASL_SSL", "sasl.mechanism", "plain", "sasl.username", "u", "sasl.password", "p", "bootstrap.servers", "sasl_ssl://h:1"},
 	} {
-		options, err := clientOptions(client("localhost:1", settings...), both)
+		options, err := clientOptions(client("localhost:1", settings...), nil, both)
 		require.NoError(t, err)
 		require.NoError(t, kgo.ValidateOpts(options...))
 	}
@@ -169,7 +216,7 @@ func TestSecuritySettingsAreChecked(t *testing.T) {
 
 // Settings ask for TLS 1.2 at least.
 func TestSecuredClientsRefuseOldTLS(t *testing.T) {
-	options, err := clientOptions(client("localhost:1", "security.protocol", "ssl"), both)
+	options, err := clientOptions(client("localhost:1", "security.protocol", "ssl"), nil, both)
 	require.NoError(t, err)
 	made, err := kgo.NewClient(options...)
 	require.NoError(t, err)

@@ -38,7 +38,7 @@ type property struct {
 var aliases = map[string]string{
 	"metadata.broker.list": "bootstrap.servers", "request.required.acks": "acks", "queue.buffering.max.ms": "linger.ms",
 	"compression.codec": "compression.type", "fetch.message.max.bytes": "max.partition.fetch.bytes",
-	"delivery.timeout.ms": "message.timeout.ms", "sasl.mechanisms": "sasl.mechanism",
+	"delivery.timeout.ms": "message.timeout.ms",
 }
 
 // handled are the properties that options and not the table below deal with.
@@ -247,13 +247,13 @@ func valuesOf(settings connector.Settings) map[string]string {
 }
 
 // clientOptions maps the settings of a client for one use. Unknown properties are ignored.
-func clientOptions(client *revision.Client, use use) ([]kgo.Opt, error) {
+func clientOptions(client *revision.Client, host connector.HostIdentity, use use) ([]kgo.Opt, error) {
 	if client == nil {
 		return nil, &failure.Internal{Detail: "a Kafka connector has no client"}
 	}
 	settings := connector.SettingsOf(client)
 	values := valuesOf(settings)
-	options, err := connection(settings, values)
+	options, err := connection(settings, host, values)
 	if err != nil {
 		return nil, err
 	}
@@ -276,8 +276,8 @@ func clientOptions(client *revision.Client, use use) ([]kgo.Opt, error) {
 }
 
 // connection maps what every client needs.
-func connection(settings connector.Settings, values map[string]string) ([]kgo.Opt, error) {
-	protocol, options, err := security(settings, values)
+func connection(settings connector.Settings, host connector.HostIdentity, values map[string]string) ([]kgo.Opt, error) {
+	protocol, options, err := security(settings, host, values)
 	if err != nil {
 		return nil, err
 	}
@@ -286,11 +286,11 @@ func connection(settings connector.Settings, values map[string]string) ([]kgo.Op
 		if server = strings.TrimSpace(server); server == "" {
 			continue
 		}
-		if prefix, host, prefixed := strings.Cut(server, "://"); prefixed {
+		if prefix, rest, prefixed := strings.Cut(server, "://"); prefixed {
 			if !strings.EqualFold(prefix, protocol) {
 				return nil, settings.Invalid("bootstrap.servers", "names another protocol than security.protocol")
 			}
-			server = host
+			server = rest
 		}
 		servers = append(servers, server)
 	}

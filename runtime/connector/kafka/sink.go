@@ -32,7 +32,7 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	if !ok {
 		return nil, &failure.Internal{Detail: "a Kafka sink has another plan"}
 	}
-	options, err := clientOptions(config.Client, producing)
+	options, err := clientOptions(config.Client, config.Host, producing)
 	if err != nil {
 		return nil, err
 	}

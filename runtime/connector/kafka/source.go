@@ -56,7 +56,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	if !ok {
 		return nil, &failure.Internal{Detail: "a Kafka source has another plan"}
 	}
-	options, err := clientOptions(config.Client, consuming)
+	options, err := clientOptions(config.Client, config.Host, consuming)
 	if err != nil {
 		return nil, err
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"net"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -17,19 +16,21 @@ import (
 	"github.com/aws/smithy-go"
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/connector/clienttls"
-	"nervix/runtime/connector/table"
+	"nervix/runtime/connector/amazon"
+	"nervix/runtime/connector/remote"
 )
 
 // mostEntries is the limit of every call that takes or gives several messages.
 const mostEntries = 10
 
+const defaultTimeout = 30 * time.Second
+
 var (
 	queueName  = regexp.MustCompile(`^(https?://\S+/)?[\w-]{1,80}(\.fifo)?$`)
-	regionName = regexp.MustCompile(`^[a-zA-Z0-9-]{1,63}$`)
 	codeName   = regexp.MustCompile(`^[\w.]{1,80}$`)
 	errNoQueue = &failure.BrokerRefusal{Request: "the call", Reason: "there is no such queue"}
 )
@@ -37,7 +38,7 @@ var (
 // queue is the way of one goroutine to one.
 type queue struct {
 	service   *sqs.Client
-	transport *http.Transport
+	transport remote.HTTPClient
 	timeout   time.Duration
 	name      string
 	url       *string // nil until it is looked up
@@ -45,7 +46,7 @@ type queue struct {
 
 // Check implements connector.Check.
 func Check(client *revision.Client, _ bool) error {
-	_, err := newQueue(client, "")
+	_, err := newQueue(client, nil, "")
 	return err
 }
 
@@ -59,46 +60,33 @@ func Rules() connector.Rules {
 	}}
 }
 
-func newQueue(client *revision.Client, name string) (*queue, error) {
+func newQueue(client *revision.Client, host connector.HostIdentity, name string) (*queue, error) {
+	var given clientconfig.SQS
 	settings := connector.SettingsOf(client)
-	text := func(setting string) string { return strings.TrimSpace(settings.Get(setting)) }
-	endpoint, err := settings.Require("endpoint")
+	if err := settings.Read(&given); err != nil {
+		return nil, err
+	}
+	form := remote.HTTP("endpoint")
+	form.Example = "https://sqs.eu-west-1.amazonaws.com, without a login and parameters"
+	form.Fits = func(*url.URL) bool { return !strings.ContainsAny(given.Endpoint, "@?#") }
+	address, err := form.Address(settings, given.Endpoint)
 	if err != nil {
 		return nil, err
 	}
-	region := cmp.Or(text("region"), "us-east-1")
-	keys := aws.Credentials{AccessKeyID: text("access_key_id"), SecretAccessKey: text("secret_access_key"), SessionToken: text("session_token")}
-	switch address, err := url.Parse(endpoint); {
-	case err != nil || address.Hostname() == "" || address.Scheme != "http" && address.Scheme != "https" || strings.ContainsAny(endpoint, "@?#"):
-		return nil, settings.Invalid("endpoint", "is no address such as https://sqs.eu-west-1.amazonaws.com, without a login and parameters")
-	case address.Scheme == "http" && clienttls.Given(settings, clienttls.Standard):
-		return nil, settings.Invalid("endpoint", "must start with https:// when TLS files are given")
-	case !regionName.MatchString(region):
-		return nil, settings.Invalid("region", "is no name such as eu-west-1")
-	case keys != (aws.Credentials{}) && keys.AccessKeyID == "":
-		return nil, &failure.ConnectorSettingMissing{Client: client.Name, Setting: "access_key_id"}
-	case keys != (aws.Credentials{}) && keys.SecretAccessKey == "":
-		return nil, &failure.ConnectorSettingMissing{Client: client.Name, Setting: "secret_access_key"}
-	}
-	bounds, err := table.OptionsOf(settings)
+	region, err := amazon.Region(settings, given.Region, address.Hostname())
 	if err != nil {
 		return nil, err
 	}
-	secure, err := clienttls.Config(settings, clienttls.Standard)
+	credentials, err := amazon.Credentials(settings, host, given.KeysGroup, given.RoleGroup)
 	if err != nil {
 		return nil, err
 	}
-	q := &queue{name: name, timeout: cmp.Or(bounds.Timeout, table.DefaultTimeout)}
-	q.transport = &http.Transport{
-		Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: q.timeout}).DialContext, TLSClientConfig: secure,
-		TLSHandshakeTimeout: q.timeout, IdleConnTimeout: 15 * time.Second,
-	}
-	options := sqs.Options{
-		Region: region, BaseEndpoint: &endpoint, Retryer: aws.NopRetryer{}, Credentials: aws.AnonymousCredentials{},
-		HTTPClient: smithyhttp.ClientDoFunc(q.transport.RoundTrip), // which follows no redirect
-	}
-	if keys.HasKeys() {
-		options.Credentials = aws.CredentialsProviderFunc(func(context.Context) (aws.Credentials, error) { return keys, nil })
+	q := &queue{name: name, timeout: cmp.Or(given.Timeout, defaultTimeout)}
+	q.transport = remote.NewHTTPClient(address.TLS, q.timeout)
+	q.transport.IdleConnTimeout = 15 * time.Second
+	options := sqs.Options{Region: region, BaseEndpoint: &given.Endpoint, Retryer: aws.NopRetryer{}, Credentials: aws.AnonymousCredentials{}, HTTPClient: q.transport}
+	if credentials != nil {
+		options.Credentials = credentials
 	}
 	q.service = sqs.New(options)
 	return q, nil
@@ -128,6 +116,9 @@ func call[In, Out any](ctx context.Context, q *queue, wait time.Duration, reques
 	output, err := operation(ctx, input)
 	if err == nil {
 		return output, nil
+	}
+	if login, is := errors.AsType[failure.Failure](err); is {
+		return nil, login
 	}
 	if refusal, is := errors.AsType[smithy.APIError](err); is && refusal.ErrorCode() != "UnknownError" {
 		return nil, refused(request, refusal.ErrorCode())

@@ -39,7 +39,7 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	if !is {
 		return nil, &failure.Internal{Detail: "an SQS sink has another plan"}
 	}
-	q, err := newQueue(config.Client, plan.Queue)
+	q, err := newQueue(config.Client, config.Host, plan.Queue)
 	if err != nil {
 		return nil, err
 	}

@@ -59,7 +59,7 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	}
 	receivers, consumed := make([]receiver, plan.Instances), new(atomic.Bool)
 	for i := range receivers {
-		q, err := newQueue(config.Client, plan.Queue)
+		q, err := newQueue(config.Client, config.Host, plan.Queue)
 		if err != nil {
 			return nil, err
 		}

@@ -122,6 +122,20 @@ func TestAGroupKeepsItsOrderAndARepetitionItsIdentity(t *testing.T) {
 	require.Equal(t, []string{"b:1", "a:1", "a:2", "a:2"}, s.Bodies("q.fifo"))
 }
 
+func TestTheRegionFollowsFromAnEndpointOfAmazon(t *testing.T) {
+	for host, want := range map[string]string{
+		"sqs.eu-west-1.amazonaws.com": "eu-west-1", "SQS-FIPS.us-gov-east-1.amazonaws.com:443": "us-gov-east-1", "sqs.cn-north-1.amazonaws.com.cn": "cn-north-1",
+		"vpce-1a-2b.sqs.ap-south-2.vpce.amazonaws.com": "ap-south-2", "eu-west-2.queue.amazonaws.com": "eu-west-2", "sqs.eu-north-1.api.aws": "eu-north-1",
+		"queue.amazonaws.com": "us-east-1", "sqs.eu-west-1.example.com": "us-east-1",
+	} {
+		for given, want := range map[string]string{"": want, "mine": "mine"} {
+			q, err := newQueue(&revision.Client{Settings: []revision.Setting{{Key: "endpoint", Value: "https://" + host}, {Key: "region", Value: given}}}, nil, "q")
+			require.NoError(t, err)
+			require.Equal(t, want, q.service.Options().Region, host)
+		}
+	}
+}
+
 func TestOnlyTheKeysOfTheClientSign(t *testing.T) {
 	t.Setenv("AWS_ACCESS_KEY_ID", "host")
 	t.Setenv("AWS_SECRET_ACCESS_KEY", "host")
@@ -142,7 +156,7 @@ func TestAttributesBecomeHeaders(t *testing.T) {
 
 func TestOpenMessagesStayHiddenAndAFailedDeletionIsRepeated(t *testing.T) {
 	s := sqstest.Start(t, "", "q")
-	q, err := newQueue(clientOf(s), "q")
+	q, err := newQueue(clientOf(s), nil, "q")
 	require.NoError(t, err)
 	defer q.transport.CloseIdleConnections()
 	require.NoError(t, q.find(t.Context()))

@@ -54,6 +54,12 @@ func (c *client) get(ctx context.Context, method string, target *url.URL, body s
 		if body != "" {
 			request.GetBody = func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(body)), nil }
 		}
+		if c.sign != nil {
+			request = request.Clone(ctx)
+			if err := c.sign(request, []byte(body)); err != nil {
+				return nil, nil, err
+			}
+		}
 		if answer, got, err := c.roundTrip(ctx, withBody(request)); !c.expired(answer) || !first {
 			return answer, got, err
 		}

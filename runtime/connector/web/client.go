@@ -45,6 +45,8 @@ type client struct {
 	transport remote.HTTPClient
 	grant     *grant // nil without OAuth
 	body      string // of a poll
+	// sign is nil without Amazon's signature.
+	sign func(*http.Request, []byte) error
 }
 
 // newClient checks the address of a client and what its requests carry.

@@ -2,24 +2,18 @@ package web
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"net/url"
-	"regexp"
 	"strings"
+	"time"
 
 	"golang.org/x/oauth2"
 	"golang.org/x/oauth2/clientcredentials"
 
 	"nervix/generated/clientconfig"
-	"nervix/generated/failure"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/remote"
-	"nervix/runtime/net/httprule"
 )
-
-// errorCode is the form of the codes of RFC 6749, 5.2. Any other text of the server may repeat a credential.
-var errorCode = regexp.MustCompile(`^(invalid|unauthorized|unsupported|access)_[a-z_]{1,20}$`)
 
 // grant fetches tokens by the client credentials of OAuth 2.
 type grant struct {
@@ -58,20 +52,12 @@ func (c *client) logIn(ctx context.Context) error {
 	if c.grant == nil || c.grant.token.Valid() {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, c.timeout)
-	defer cancel()
-	token, err := c.grant.Token(context.WithValue(ctx, oauth2.HTTPClient, c.transport.Standard()))
-	refused := func(reason string) error { return &failure.BrokerRefusal{Request: "a token of OAuth", Reason: reason} }
-	if answer, is := errors.AsType[*oauth2.RetrieveError](err); is {
-		reason := strings.TrimSpace(statusText(answer.Response.StatusCode) + " " + errorCode.FindString(answer.ErrorCode))
-		delay, _ := unwanted(answer.Response)
-		return &connector.Postponed{Cause: refused(reason), For: delay}
+	token, refusal, err := c.transport.Token(ctx, &c.grant.Config, c.timeout)
+	if refusal != nil {
+		return &connector.Postponed{Cause: err, For: retryAfter(refusal.Header, time.Now())}
 	}
-	if named, is := errors.AsType[*url.Error](err); is {
-		return errors.New("no token of OAuth was fetched: " + c.overdue(ctx, named.Err).Error())
-	}
-	if err != nil || httprule.ValueFault(token.AccessToken) != "" {
-		return refused("its answer holds no token")
+	if err != nil {
+		return err
 	}
 	c.grant.token, c.header = token, c.header.Clone()
 	c.header.Set("Authorization", "Bearer "+token.AccessToken)

@@ -17,6 +17,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/amazon"
 	"nervix/runtime/connector/remote"
 )
 
@@ -34,7 +35,7 @@ func OpenQuery(_ context.Context, config connector.SourceConfig) (connector.Sour
 	if !is {
 		return nil, &failure.Internal{Detail: "a Prometheus source has another plan"}
 	}
-	c, err := queryingClient(config.Client)
+	c, err := queryingClient(config.Client, config.Host)
 	if err != nil {
 		return nil, err
 	}
@@ -45,11 +46,11 @@ func OpenQuery(_ context.Context, config connector.SourceConfig) (connector.Sour
 
 // CheckQuery implements connector.Check.
 func CheckQuery(declared *revision.Client, _ bool) error {
-	_, err := queryingClient(declared)
+	_, err := queryingClient(declared, nil)
 	return err
 }
 
-func queryingClient(declared *revision.Client) (*client, error) {
+func queryingClient(declared *revision.Client, host connector.HostIdentity) (*client, error) {
 	var given clientconfig.Prometheus
 	settings := connector.SettingsOf(declared)
 	err := settings.Read(&given)
@@ -57,11 +58,21 @@ func queryingClient(declared *revision.Client) (*client, error) {
 		return nil, err
 	}
 	c, err := newClient(settings, remote.HTTP("addr"), given.Addr, &given.RequestGroup, given.Timeout)
-	if err == nil {
-		const route = "/api/v1/query"
-		c.endpoint.Path, c.endpoint.RawPath = strings.TrimSuffix(strings.TrimRight(c.endpoint.Path, "/"), route)+route, ""
-		c.header.Set("Content-Type", "application/x-www-form-urlencoded")
+	if err != nil {
+		return nil, err
 	}
+	const route = "/api/v1/query"
+	c.endpoint.Path, c.endpoint.RawPath = strings.TrimSuffix(strings.TrimRight(c.endpoint.Path, "/"), route)+route, ""
+	c.header.Set("Content-Type", "application/x-www-form-urlencoded")
+	credentials, err := amazon.Credentials(settings, host, given.KeysGroup, given.RoleGroup)
+	if credentials == nil {
+		return c, err
+	}
+	if c.grant != nil || c.header.Get("Authorization") != "" {
+		return nil, settings.Invalid("authorization", "or OAuth cannot stand beside host_identity or an access key")
+	}
+	region, err := amazon.Region(settings, given.Region, c.endpoint.Hostname())
+	c.sign = amazon.Signer(credentials, "aps", region)
 	return c, err
 }
 

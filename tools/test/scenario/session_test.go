@@ -24,11 +24,17 @@ const patience = effort.Patience
 // is shown when the test failed.
 func begun(t *testing.T, flags ...string) *process {
 	t.Helper()
+	return begunIn(t, nil, flags...)
+}
+
+// begunIn is begun with nothing but the given environment, unless that is nil.
+func begunIn(t *testing.T, environment []string, flags ...string) *process {
+	t.Helper()
 	if testing.Short() {
 		t.Skip("starts server processes")
 	}
 	t.Parallel()
-	p, err := newProcess("node", t.TempDir(), flags, nil)
+	p, err := newProcess("node", t.TempDir(), flags, environment)
 	require.NoError(t, err)
 	t.Cleanup(func() {
 		if p.running() {
