@@ -17,6 +17,7 @@
 //
 //   - Settings reads CONFIG into the struct that generated/clientconfig has for the type of client.
 //   - Package remote has the one Address, Dial and HTTPClient, and package clienttls their TLS. Backoff spaces retries.
+//   - HostIdentity is the only way to the credentials of the host. Package amazon has the logins of that cloud.
 //   - Status reports the connection of a source.
 //   - Notices takes the gaps that a source learns of, and warnings about a connection that works.
 //   - Sessions remembers what a source has left at its system, so that a change can end it.

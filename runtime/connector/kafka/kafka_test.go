@@ -272,7 +272,7 @@ func TestSettings(t *testing.T) {
 		options, err := clientOptions(client("PLAINTEXT://h:1,g:2", "Security.Protocol", "PLAINTEXT", "client.id", "x",
 			"auto.offset.reset", "latest", "session.timeout.ms", "45000", "linger.ms", "0.5", "acks", "1",
 			"compression.codec", "lz4", "isolation.level", "read_committed", "partition.assignment.strategy", "range,roundrobin",
-			"enable.auto.commit", "false", "statistics.interval.ms", "5"), use)
+			"enable.auto.commit", "false", "statistics.interval.ms", "5"), nil, use)
 		require.NoError(t, err)
 		made, err := kgo.NewClient(append(options, kgo.ConsumerGroup("g"))...)
 		require.NoError(t, err)
