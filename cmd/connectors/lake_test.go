@@ -64,7 +64,17 @@ func TestSinksOfFilesAreJudgedBeforehand(t *testing.T) {
 		{lines("FOLDER", "'path' = '/var/lake'", "a/../../b"), "must have no level that is empty, . or .."},
 		{lines("FOLDER", "'path' = 'lake'", "a"), "must be absolute"},
 		{catalog("'uri' = 'https://h', 'credential' = '{{ secret a }}'"), ""},
-		{catalog("'uri' = 'ftp://h'"), "setting 'uri' of client 'k' must be a URL"},
+		{catalog("'uri' = 'ftp://h'"), "setting 'uri' of client 'k' is no address of this system; it must begin with http:// or https://"},
+		{catalog("'uri' = 'https://h', 'header.X-Key' = '{{ secret a }}', 'header.X-Realm' = 'b'"), ""},
+		{catalog("'uri' = 'https://h', 'credentail' = 'a'"), "did you mean 'credential'?"},
+		{catalog("'uri' = 'https://h', 'rest.auth.type' = 'oauth2'"), "Nervix has no such setting for ICEBERG_REST"},
+		{catalog("'uri' = 'https://h', 's3.sse.type' = 'kms'"), "Nervix has no such setting for ICEBERG_REST"},
+		{catalog("'uri' = 'https://h', 'audience' = 'a'"), "it needs 'credential' to be set"},
+		{catalog("'uri' = 'https://h', 'token' = 'a', 'credential' = 'b'"), "'credential' is given too, and counts in its place"},
+		{catalog("'uri' = 'https://h', 'token' = 'a', 'rest.sigv4-enabled' = 'true'"), "'rest.sigv4-enabled' is given too"},
+		{catalog("'uri' = 'https://h', 'token' = 'a', 'host_identity' = 'true'"), "cannot stand beside another login"},
+		{lines("S3", keys+", 's3.sse.type' = 'custom', 's3.sse.key' = '{{ secret a }}'", "s3://b"), ""},
+		{lines("S3", keys+", 's3.sse.type' = 'custom', 's3.sse.key' = 'YQ=='", "s3://b"), "must be a key of 32 bytes"},
 	} {
 		says(t, c[0], c[1])
 	}

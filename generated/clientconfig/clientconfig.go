@@ -404,7 +404,7 @@ type S3 struct {
 	TimeoutGroup
 	// Endpoint: URL of the service; without it, that of Amazon for the region.
 	Endpoint string
-	// Region: Region.
+	// Region: Region. Without it, the one in the host name of an Amazon endpoint, or else us-east-1.
 	Region string
 	// AccessKeyID: Access key.
 	AccessKeyID string
@@ -412,6 +412,10 @@ type S3 struct {
 	SecretAccessKey string
 	// SessionToken: Token of a session.
 	SessionToken string
+	// SseType: Encryption that the store is asked for: none, s3, kms, dsse-kms or custom.
+	SseType string
+	// SseKey: Id of the key in KMS, or for custom the key itself in Base64.
+	SseKey string
 	// PathStyleAccess: true puts the bucket into the path, false into the host name. Without it, true if there is an endpoint.
 	PathStyleAccess *bool
 	// AllowAnonymous: true sends requests unsigned if there is no access key.
@@ -422,10 +426,12 @@ type S3 struct {
 func (c *S3) Fields() []Field {
 	fields := []Field{
 		{Name: "endpoint", Into: &c.Endpoint, Prefixes: []string{"s3."}},
-		{Name: "region", Into: &c.Region, Prefixes: []string{"s3."}, Default: "us-east-1"},
+		{Name: "region", Into: &c.Region, Prefixes: []string{"s3."}},
 		{Name: "access_key_id", Into: &c.AccessKeyID, Prefixes: []string{"s3."}},
 		{Name: "secret_access_key", Into: &c.SecretAccessKey, Prefixes: []string{"s3."}},
 		{Name: "session_token", Into: &c.SessionToken, Prefixes: []string{"s3."}},
+		{Name: "sse.type", Into: &c.SseType, Prefixes: []string{"s3."}, Default: "none", Choices: []string{"none", "s3", "kms", "dsse-kms", "custom"}},
+		{Name: "sse.key", Into: &c.SseKey, Prefixes: []string{"s3."}},
 		{Name: "path_style_access", Into: &c.PathStyleAccess, Prefixes: []string{"s3."}},
 		{Name: "allow_anonymous", Into: &c.AllowAnonymous, Prefixes: []string{"s3."}, Default: "false"},
 	}
@@ -486,7 +492,7 @@ type AzureBlob struct {
 	AuthorityHost string
 	// ConnectionString: Account, key or signature, and BlobEndpoint in one text.
 	ConnectionString string
-	// Endpoint: URL of the blobs of the account; without it, that of Azure's public cloud.
+	// Endpoint: URL of the blobs of the account; without it, the host of the LOCATION, or else Azure's public cloud.
 	Endpoint string
 }
 
@@ -525,7 +531,7 @@ func (c *Folder) Fields() []Field {
 // IcebergRest has the settings of a client of TYPE ICEBERG_REST.
 type IcebergRest struct {
 	TimeoutGroup
-	// URI: URL of the catalogue, without /v1. Each further setting header.NAME is a header of its requests.
+	// URI: URL of the catalogue, without /v1.
 	URI string
 	// Warehouse: Warehouse that the catalogue is asked for.
 	Warehouse string
@@ -539,9 +545,13 @@ type IcebergRest struct {
 	OAuth2ServerURI string
 	// Scope: Scope of those tokens.
 	Scope string
+	// Audience: Their audience.
+	Audience string
+	// Resource: Their resource.
+	Resource string
 	// HostIdentity: true sends the Google token of the host or pod, as BigLake demands, if the server's --host-identity-domains names the domain.
 	HostIdentity bool
-	// RestSigv4Enabled: true signs requests with the keys of the S3 client, as Glue and S3 Tables demand.
+	// RestSigv4Enabled: true signs requests with the login of the S3 client, as Glue and S3 Tables demand.
 	RestSigv4Enabled bool
 	// RestSigningName: Service of that signature, such as glue or s3tables.
 	RestSigningName string
@@ -559,6 +569,8 @@ func (c *IcebergRest) Fields() []Field {
 		{Name: "credential", Into: &c.Credential},
 		{Name: "oauth2-server-uri", Into: &c.OAuth2ServerURI},
 		{Name: "scope", Into: &c.Scope, Default: "catalog"},
+		{Name: "audience", Into: &c.Audience},
+		{Name: "resource", Into: &c.Resource},
 		{Name: "host_identity", Into: &c.HostIdentity, Default: "false"},
 		{Name: "rest.sigv4-enabled", Into: &c.RestSigv4Enabled, Default: "false"},
 		{Name: "rest.signing-name", Into: &c.RestSigningName, Default: "execute-api"},

@@ -1,6 +1,8 @@
 package connector
 
 import (
+	"sync"
+
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/google/uuid"
@@ -21,6 +23,8 @@ type Part struct {
 	// Left has the rows that are not to be written, with why. A row never comes back from there, because an attempt
 	// without it may have succeeded unnoticed.
 	Left map[int32]error
+	// Sent is where the sink notes the files that its attempts may have stored, for itself and one that is opened anew.
+	Sent *sync.Map
 }
 
 // Leave fails a row. Its first failure counts.

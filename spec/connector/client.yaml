@@ -7,7 +7,7 @@
 # `alias` is another name. `needs` is a further setting, and then the values of it without which this one has no effect.
 # `only` is ingestor or emitter where the other does not read the setting.
 # The own settings of a client with `prefixes` may have one of them in front, and dashes for underscores.
-# A client that is `open` passes further settings on to its system.
+# A name that ends in .* stands for all that begin so.
 # Each setting is a field of its client's struct in generated/clientconfig. `kind` gives its type: text (the usual one; without
 # the blanks around it), verbatim, truth, choice (one of `choices`, or of the other spellings in `also`), or number, milliseconds
 # or seconds (from 1, or from `least`, to `most`). In a client or group that is read `by_name`, only a setting with a kind has a field.
@@ -32,6 +32,7 @@ groups:
       - {name: host_identity, kind: truth, default: "false", doc: "true logs in with the Amazon role of the host or pod, if the server's --host-identity-domains names the domain."}
       - {name: role_arn, needs: [host_identity, "true"], doc: "Further role that the host assumes, with the session name nervix-DOMAIN."}
       - {name: role_external_id, needs: [role_arn], credential: true, doc: External id that this role demands.}
+  - {name: header, by_name: true, settings: [{name: header.*, credential: true, doc: "A header of each request, also of those for a token, such as header.Polaris-Realm."}]}
   - name: table
     settings:
       - {name: missing_partition, kind: choice, choices: [fail, wait], default: fail, doc: "What becomes of a row that no partition takes: fail, or wait until one does."}
@@ -141,10 +142,12 @@ clients:
     prefixes: [s3.]
     settings:
       - {name: endpoint, url: true, doc: "URL of the service; without it, that of Amazon for the region."}
-      - {name: region, default: us-east-1, doc: Region.}
+      - {name: region, doc: "Region. Without it, the one in the host name of an Amazon endpoint, or else us-east-1."}
       - {name: access_key_id, credential: true, doc: Access key.}
       - {name: secret_access_key, credential: true, doc: Secret of the access key.}
       - {name: session_token, credential: true, doc: Token of a session.}
+      - {name: sse.type, kind: choice, choices: [none, s3, kms, dsse-kms, custom], default: none, doc: "Encryption that the store is asked for: none, s3, kms, dsse-kms or custom."}
+      - {name: sse.key, needs: [sse.type, kms, dsse-kms, custom], credential: true, doc: "Id of the key in KMS, or for custom the key itself in Base64."}
       - {name: path_style_access, kind: truth, doc: "true puts the bucket into the path, false into the host name. Without it, true if there is an endpoint."}
       - {name: allow_anonymous, kind: truth, default: "false", doc: "true sends requests unsigned if there is no access key."}
   - type: GCS
@@ -170,23 +173,24 @@ clients:
       - {name: client_secret, credential: true, doc: Secret of the application.}
       - {name: authority_host, default: "https://login.microsoftonline.com", doc: URL of the authority.}
       - {name: connection_string, credential: true, doc: "Account, key or signature, and BlobEndpoint in one text."}
-      - {name: endpoint, doc: "URL of the blobs of the account; without it, that of Azure's public cloud."}
+      - {name: endpoint, doc: "URL of the blobs of the account; without it, the host of the LOCATION, or else Azure's public cloud."}
   - {type: FOLDER, settings: [{name: path, required: true, doc: "Absolute path of a folder that exists, within one that the server's --sink-folders allows."}]}
   - type: ICEBERG_REST
-    open: true
-    groups: [timeout, tls]
+    groups: [header, timeout, tls]
     settings:
-      - {name: uri, required: true, doc: "URL of the catalogue, without /v1. Each further setting header.NAME is a header of its requests."}
+      - {name: uri, required: true, doc: "URL of the catalogue, without /v1."}
       - {name: warehouse, doc: Warehouse that the catalogue is asked for.}
       - {name: prefix, doc: "Part of the paths behind /v1, unless the catalogue overrides it."}
       - {name: token, credential: true, doc: Bearer token.}
       - {name: credential, credential: true, doc: "client_id:client_secret, with which tokens are fetched."}
-      - {name: oauth2-server-uri, doc: "Where tokens are fetched; without it, /v1/oauth/tokens of the catalogue."}
-      - {name: scope, default: catalog, doc: Scope of those tokens.}
+      - {name: oauth2-server-uri, needs: [credential], doc: "Where tokens are fetched; without it, /v1/oauth/tokens of the catalogue."}
+      - {name: scope, needs: [credential], default: catalog, doc: Scope of those tokens.}
+      - {name: audience, needs: [credential], doc: Their audience.}
+      - {name: resource, needs: [credential], doc: Their resource.}
       - {name: host_identity, kind: truth, default: "false", doc: "true sends the Google token of the host or pod, as BigLake demands, if the server's --host-identity-domains names the domain."}
-      - {name: rest.sigv4-enabled, kind: truth, default: "false", doc: "true signs requests with the keys of the S3 client, as Glue and S3 Tables demand."}
-      - {name: rest.signing-name, default: execute-api, doc: "Service of that signature, such as glue or s3tables."}
-      - {name: rest.signing-region, doc: "Region of that signature; without it, that of the S3 client."}
+      - {name: rest.sigv4-enabled, kind: truth, default: "false", doc: "true signs requests with the login of the S3 client, as Glue and S3 Tables demand."}
+      - {name: rest.signing-name, needs: [rest.sigv4-enabled], default: execute-api, doc: "Service of that signature, such as glue or s3tables."}
+      - {name: rest.signing-region, needs: [rest.sigv4-enabled], doc: "Region of that signature; without it, that of the S3 client."}
   - {type: CLICKHOUSE, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "URL of the HTTP interface, such as http://host:8123 or https://host:8443."}, {name: user, kind: verbatim, credential: true, doc: User.}, {name: password, kind: verbatim, credential: true, doc: Password.}, {name: database, doc: Database of a table whose name has none.}]}
   - {type: POSTGRES, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "postgres://user:password@host:5432/database, or host=… user=… dbname=…; sslmode as in libpq."}]}
   - {type: MYSQL, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "mysql://user:password@host:3306/database; ?ssl-mode=REQUIRED, ?require_ssl=true or TLS files make TLS obligatory."}]}

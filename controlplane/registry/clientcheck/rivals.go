@@ -28,11 +28,17 @@ func overruled(client *model.Client, entry model.ConfigEntry) string {
 	}
 	name, value := nameOf(client, entry), strings.TrimSpace(entry.Value)
 	on, _ := strconv.ParseBool(value)
+	signed, _ := strconv.ParseBool(strings.ToLower(given("rest.sigv4-enabled")))
+	catalog := client.Type == model.ClientTypeIcebergRest
 	switch kafka := client.Type == model.ClientTypeKafka; {
 	case kafka && given(name) != "" && !strings.EqualFold(given(name), value):
 		return "'" + name + "' is given too, and counts in its place"
 	case kafka && name == "use.latest.version" && on && given("use.schema.id") != "" && given("use.schema.id") != "-1":
 		return "'use.schema.id' is given too, and counts in its place"
+	case catalog && signed && (name == "token" || name == "credential"):
+		return "'rest.sigv4-enabled' is given too, and counts in its place"
+	case catalog && name == "token" && given("credential") != "":
+		return "'credential' is given too, and counts in its place"
 	case name == "headers" && given("authorization") != "" && authorizationLine.MatchString(value):
 		return "'authorization' is given too, and counts in place of its line Authorization; its other lines are sent"
 	}

@@ -116,6 +116,9 @@ func Text(w *failure.SettingWithoutEffect) string {
 // nameOf returns the name under which the spec lists a setting.
 func nameOf(client *model.Client, entry model.ConfigEntry) string {
 	name := strings.ToLower(entry.Key)
+	if family, _, dotted := strings.Cut(name, "."); dotted && slices.Contains(catalogue.Names[client.Type], family+".*") {
+		return family + ".*"
+	}
 	return cmp.Or(catalogue.Aliases[catalogue.Setting{Client: client.Type, Name: name}], name)
 }
 

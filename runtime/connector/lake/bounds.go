@@ -1,16 +1,18 @@
 package lake
 
 import (
+	"fmt"
 	"math"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/iceberg-go"
 )
 
-// boundBytes is the most that a manifest repeats of a text.
-const boundBytes = 64
+// usualLetters is the most that a manifest repeats of a text, unless the table says otherwise.
+const usualLetters = 64
 
 // bounds are what a manifest says about a column of a file, so that readers can skip the file.
 type bounds struct {
@@ -64,22 +66,58 @@ func (t *table) describe(entry *iceberg.DataFileBuilder, all []bounds) {
 	values, nulls, lower, upper := map[int]int64{}, map[int]int64{}, map[int][]byte{}, map[int][]byte{}
 	for i, b := range all {
 		id, kind := t.columns[i].ID, t.fields[i].Type
-		if kind.ID() == arrow.LIST {
+		counts, letters := t.metricsOf(t.columns[i].Name)
+		if !counts || kind.ID() == arrow.LIST {
 			continue
 		}
 		switch values[id], nulls[id] = b.values, b.nulls; {
-		case b.values == b.nulls:
+		case b.values == b.nulls || letters == 0:
 		case isCounted(kind):
 			lower[id], upper[id] = make([]byte, widthOf(kind)), make([]byte, widthOf(kind))
 			putInteger(lower[id], b.low)
 			putInteger(upper[id], b.high)
 		case kind.ID() == arrow.STRING:
-			// The start of a text lies below it, so it can only be a lower bound.
-			lower[id] = []byte(strings.ToValidUTF8(b.lowText[:min(len(b.lowText), boundBytes)], ""))
-			if len(b.highText) <= boundBytes {
-				upper[id] = []byte(b.highText)
+			lower[id] = []byte(startOf(b.lowText, letters))
+			if high, exists := above(b.highText, letters); exists {
+				upper[id] = []byte(high)
 			}
 		}
 	}
 	entry.ValueCounts(values).NullValueCounts(nulls).LowerBoundValues(lower).UpperBoundValues(upper)
+}
+
+// metricsOf reads the mode of a column. With 0 letters it has no bounds at all.
+func (t *table) metricsOf(column string) (counts bool, letters int) {
+	for _, property := range []string{"column." + column, "default"} {
+		switch mode := strings.ToLower(strings.TrimSpace(t.properties["write.metadata.metrics."+property])); mode {
+		case "none", "counts":
+			return mode == "counts", 0
+		case "full":
+			return true, math.MaxInt
+		default:
+			if _, err := fmt.Sscanf(mode, "truncate(%d)", &letters); err == nil && letters > 0 {
+				return true, letters
+			}
+		}
+	}
+	return true, usualLetters
+}
+
+func startOf(text string, letters int) string {
+	for at := range text {
+		if letters--; letters < 0 {
+			return text[:at]
+		}
+	}
+	return text
+}
+
+// above returns a text of at most so many letters that does not lie below the given one.
+func above(text string, letters int) (high string, exists bool) {
+	if high = startOf(text, letters); high == text {
+		return high, true
+	}
+	last, size := utf8.DecodeLastRuneInString(high)
+	high = high[:len(high)-size] + string(last+1)
+	return high, high > text && utf8.ValidRune(last+1)
 }

@@ -5,23 +5,25 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"maps"
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
 
+	"nervix/generated/clientconfig"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/lake/storage"
+	"nervix/runtime/connector/remote"
 	"nervix/runtime/net/httprule"
 )
 
 // catalog is one table in a REST catalogue. One goroutine uses it at a time.
 type catalog struct {
 	*storage.Service
-	settings connector.Settings
-	header   http.Header
+	config clientconfig.IcebergRest
+	header http.Header
 	// name is the levels of the namespace, and then the table.
 	name []string
 	// table is nil until the catalogue has told its configuration.
@@ -30,69 +32,72 @@ type catalog struct {
 
 // CheckCatalog is the Check of an ICEBERG_REST client.
 func CheckCatalog(client *revision.Client, _ bool) error {
-	_, err := openCatalog(client, nil, nil)
+	_, err := openCatalog(connector.SinkConfig{Catalog: client}, nil)
 	return err
 }
 
-// openCatalog makes no connection. keys is the client of the storage; nil if the settings are only checked.
-func openCatalog(client, keys *revision.Client, name []string) (*catalog, error) {
-	c := &catalog{settings: connector.SettingsOf(client), header: http.Header{"Content-Type": {"application/json"}}, name: name}
-	address, err := c.settings.Require("uri")
-	if err != nil {
+// openCatalog makes no connection. The sink has no client of a storage if the settings are only checked.
+func openCatalog(sink connector.SinkConfig, name []string) (c *catalog, err error) {
+	c = &catalog{header: http.Header{"Content-Type": {"application/json"}}, name: name}
+	settings := connector.SettingsOf(sink.Catalog)
+	if err := settings.Read(&c.config); err != nil {
 		return nil, err
 	}
-	if c.Service, err = storage.NewService("the catalogue", c.settings, "uri", address); err != nil {
+	if c.Service, err = storage.NewService("the catalogue", settings, "uri", c.config.URI, c.config.Timeout); err != nil {
 		return nil, err
 	}
-	for _, key := range slices.Sorted(slices.Values(c.settings.Keys())) {
+	for _, key := range settings.Keys() {
 		if header, is := strings.CutPrefix(key, "header."); is {
-			if fault := cmp.Or(httprule.NameFault(header), httprule.ValueFault(c.text(key))); fault != "" {
-				return nil, c.settings.Invalid(key, "is a header that "+fault)
+			value := strings.TrimSpace(settings.Get(key))
+			if fault := cmp.Or(httprule.NameFault(header), httprule.ValueFault(value)); fault != "" {
+				return nil, settings.Invalid(key, "is a header that "+fault)
 			}
-			c.header.Set(header, c.text(key))
+			c.Header.Set(header, value)
 		}
 	}
-	return c, c.chooseLogin(keys)
+	return c, c.chooseLogin(settings, sink)
 }
 
-func (c *catalog) text(setting string) string { return storage.Text(c.settings, setting) }
-
-func (c *catalog) chooseLogin(keys *revision.Client) error {
-	const signing = "rest.sigv4-enabled"
-	switch signed, err := storage.Flag(c.settings, signing, false); {
-	case err != nil || signed && keys == nil:
-		return err
-	case signed && keys.System != "S3":
-		return c.settings.Invalid(signing, "needs an emitter ON S3, whose keys sign the requests")
+func (c *catalog) chooseLogin(settings connector.Settings, sink connector.SinkConfig) error {
+	switch own, signed := &c.config, c.config.RestSigv4Enabled; {
+	case own.HostIdentity && (signed || own.Credential != "" || own.Token != ""):
+		return settings.Invalid("host_identity", storage.BesideALogin)
+	case own.HostIdentity:
+		c.UseGoogle(sink.Host)
+	case signed && sink.Client == nil:
+	case signed && sink.Client.System != "S3":
+		return settings.Invalid("rest.sigv4-enabled", "needs an emitter ON S3, whose keys sign the requests")
 	case signed:
-		return c.UseKeys(keys, cmp.Or(c.text("rest.signing-name"), "execute-api"), c.text("rest.signing-region"))
-	case c.text("credential") != "":
-		login := storage.Below(c.Address, "v1", "oauth", "tokens")
-		if given := c.text("oauth2-server-uri"); given != "" {
-			if login, err = storage.Address(c.settings, "oauth2-server-uri", given); err != nil {
-				return err
-			}
+		return c.UseKeys(sink.Client, sink.Host, own.RestSigningName, own.RestSigningRegion)
+	case own.Credential != "":
+		form := remote.HTTP("oauth2-server-uri")
+		form.Example, form.Fits = "https://host/token, without a login", func(address *url.URL) bool { return address.User == nil }
+		login, err := form.URL(settings, cmp.Or(own.OAuth2ServerURI, storage.Below(c.Address, "v1", "oauth", "tokens").String()))
+		if err != nil {
+			return err
 		}
-		id, secret, both := strings.Cut(c.text("credential"), ":")
+		id, secret, both := strings.Cut(own.Credential, ":")
 		if !both {
 			id, secret = "", id
 		}
-		c.UseCredentials(login, id, secret, cmp.Or(c.text("scope"), "catalog"))
-	case c.text("token") != "":
-		return c.UseToken(c.settings, "token")
+		parameters := url.Values{"scope": {own.Scope}, "audience": {own.Audience}, "resource": {own.Resource}}
+		maps.DeleteFunc(parameters, func(_ string, values []string) bool { return values[0] == "" })
+		c.UseCredentials(login, id, secret, parameters)
+	case own.Token != "":
+		return c.UseToken(settings, own.Token)
 	}
 	return nil
 }
 
 // unfit is the failure of a table that can take no row.
-func (c *catalog) unfit(reason string) error {
+func (c *catalog) unfit(reason string) *failure.UnfitTable {
 	return &failure.UnfitTable{Table: strings.Join(c.name, "."), Reason: reason}
 }
 
 // configure learns where the table is. Of the configuration only the prefix counts: another address would get the login.
 func (c *catalog) configure(ctx context.Context) error {
 	target := storage.Below(c.Address, "v1", "config")
-	if warehouse := c.text("warehouse"); warehouse != "" {
+	if warehouse := c.config.Warehouse; warehouse != "" {
 		target.RawQuery = "warehouse=" + storage.Escape(warehouse)
 	}
 	_, answer, err := c.Call(ctx, http.MethodGet, target, c.header, nil)
@@ -105,7 +110,7 @@ func (c *catalog) configure(ctx context.Context) error {
 	}
 	target = storage.Below(c.Address, "v1")
 	// Catalogues send a prefix with its slashes, and encoded already.
-	for level := range strings.FieldsFuncSeq(cmp.Or(config.Overrides.Prefix, c.text("prefix"), config.Defaults.Prefix), func(r rune) bool { return r == '/' }) {
+	for level := range strings.FieldsFuncSeq(cmp.Or(config.Overrides.Prefix, c.config.Prefix, config.Defaults.Prefix), func(r rune) bool { return r == '/' }) {
 		if plain, err := url.PathUnescape(level); err == nil {
 			level = plain
 		}
@@ -168,9 +173,13 @@ func (c *catalog) exchange(ctx context.Context, method string, body []byte) (*me
 	if err != nil {
 		return nil, err
 	}
-	var result struct{ Metadata *metadata }
+	var result struct {
+		Metadata *metadata
+		storage.Access
+	}
 	if json.Unmarshal(answer, &result) != nil || result.Metadata == nil {
 		return nil, c.Foreign("the metadata of the table cannot be read")
 	}
+	result.Metadata.access = result.Access
 	return result.Metadata, nil
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/revision"
 	"nervix/runtime/connector/lake/laketest"
 )
 
@@ -21,21 +22,26 @@ func TestACommitWhoseSnapshotHasExpiredIsFoundByItsManifest(t *testing.T) {
 	require.Equal(t, []string{`{"id":1}`, `{"id":2}`}, cloud.Scan("d.t"))
 }
 
-func TestAFailedConditionWithoutTheObjectIsNoSuccess(t *testing.T) {
-	cloud := laketest.NewCloud(t, nil)
-	cloud.Create(buckets["GCS"], idTable)
-	s := open(t, OpenIceberg, tableConfig(cloud, "GCS", ids))
-	mend := cloud.Play(func(w http.ResponseWriter, r *http.Request, serve http.HandlerFunc) {
-		if r.Method == http.MethodPost && !isCommit(r) {
-			http.Error(w, `{"error":{"errors":[{"reason":"conditionNotMet"}]}}`, http.StatusPreconditionFailed)
-			return
+func TestAFailedConditionCountsOnlyForAnObjectThatMayExist(t *testing.T) {
+	for system, exists := range map[string]string{"S3": "PreconditionFailed", "GCS": "conditionNotMet", "AZURE_BLOB": "ConditionNotMet"} {
+		cloud := laketest.NewCloud(t, nil)
+		part := openParquet(t, cloud.Client(system), revision.Objects{}, ids...).rows(`[1]`)
+		// Each attempt is that of a new sink, whose login may not read.
+		attempt := func(status int, reason string) error {
+			cloud.Play(func(w http.ResponseWriter, r *http.Request, _ http.HandlerFunc) {
+				if r.Method == http.MethodGet {
+					w.WriteHeader(http.StatusForbidden)
+				} else {
+					http.Error(w, "<Code>"+reason+"</Code>", status)
+				}
+			})
+			return openParquet(t, cloud.Client(system), revision.Objects{}, ids...).commit(part)
 		}
-		serve(w, r)
-	})
-	part := s.rows(`[1]`)
-	require.ErrorContains(t, s.commit(part), "412")
-	require.Empty(t, cloud.Snapshots("d.t"))
-	mend()
-	require.NoError(t, s.commit(part))
-	require.Equal(t, []string{`{"id":1}`}, cloud.Scan("d.t"))
+		for range 2 {
+			require.ErrorContains(t, attempt(412, exists), "412", system)
+		}
+		require.ErrorContains(t, attempt(503, ""), "503")
+		require.ErrorContains(t, attempt(412, "orgPolicyConstraintFailed"), "(orgPolicyConstraintFailed)", system)
+		require.NoError(t, attempt(412, exists))
+	}
 }

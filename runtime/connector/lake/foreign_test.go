@@ -1,6 +1,7 @@
 package lake
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -10,6 +11,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/connectortest"
 	"nervix/runtime/connector/lake/laketest"
 	"nervix/runtime/connector/table/tabletest"
 )
@@ -38,6 +40,10 @@ func TestForeignReadersSeeWhatWasWritten(t *testing.T) {
 		},
 		{Name: "d.old", Columns: []string{"id long", "note string"}, Version: 1},
 		{Name: "d.shared", Columns: []string{"id long", "note string"}},
+		{
+			Name: "d.merged", Columns: []string{"id long", "event-type string"}, Properties: map[string]string{mergeCount: "4", metrics + "default": "truncate(2)"},
+			Partitions: []string{"event-type identity event-type", "id bucket[4] 1st a.b"},
+		},
 	}
 	locations := weed.Create(t, tables...)
 	table := func(t *testing.T, at int, columns ...revision.Field) *subject {
@@ -83,6 +89,18 @@ func TestForeignReadersSeeWhatWasWritten(t *testing.T) {
 			require.ElementsMatch(t, []string{`{"id":1,"remark":null}`, `{"id":2,"remark":"theirs"}`, `{"id":3,"remark":null}`}, weed.Foreign(t, "scan", tables[at].Name))
 		})
 	}
+	t.Run("merged manifests with names that Avro lacks", func(t *testing.T) {
+		s := table(t, 4, ids[0], column("event-type", text))
+		for id := range 9 {
+			require.NoError(t, s.commit(s.rows(fmt.Sprintf("[%d]", id), fmt.Sprintf(`["kind%d"]`, id%3))))
+			if id == 4 {
+				require.Equal(t, []string{"3"}, weed.Foreign(t, "manifests", "d.merged", "id = 1"))
+			}
+		}
+		require.ElementsMatch(t, []string{`{"event-type":"kind1","id":4}`, `{"event-type":"kind1","id":7}`}, weed.Foreign(t, "scan", "d.merged", `"event-type" = 'kind1'`))
+		require.Empty(t, connectortest.Standing(s.config.Notices, "manifests"))
+		require.Equal(t, []string{"8", "2"}, weed.Foreign(t, "plan", "d.merged", "true", `"event-type" = 'kind1'`))
+	})
 	t.Run("objects", func(t *testing.T) {
 		t.Parallel()
 		config := connector.SinkConfig{

@@ -20,7 +20,7 @@ const races = 5
 // arrive together, and keeps one. So those of a process take turns.
 var turns sync.Map
 
-// CheckIceberg is the Check of the storage of TO ICEBERG. Only the opener misses credentials: releases took such a client.
+// CheckIceberg is the Check of the storage of TO ICEBERG. Its credentials may come from the catalogue.
 func CheckIceberg(client *revision.Client, _ bool) error {
 	if err := storage.Check(client); !errors.Is(err, failure.CodeConnectorSettingMissing) {
 		return err
@@ -35,24 +35,32 @@ type appender struct {
 	remote  storage.Remote
 	catalog *catalog
 	draft   draft
+	// unmergeable has the paths of manifests whose merge has failed for what they hold.
+	unmergeable map[string]bool
 }
 
 // OpenIceberg opens TO ICEBERG.
 func OpenIceberg(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
-	a := &appender{plan: config.Sink.(*revision.IcebergSink)}
+	a := &appender{plan: config.Sink.(*revision.IcebergSink), unmergeable: map[string]bool{}}
 	below, err := storage.Locate(config.Client, a.plan.Location)
 	if err != nil {
 		return nil, err
 	}
-	if a.remote, err = storage.OpenRemote(config.Client, below); err != nil {
+	a.remote, err = storage.OpenRemote(config.Client, below, config.Host)
+	vended := storage.LacksLogin(err)
+	if err != nil && !vended {
 		return nil, err
 	}
 	name := strings.Split(a.plan.Table, ".")
 	if len(name) == 1 || slices.Contains(name, "") {
 		name = []string{config.Domain, a.plan.Table}
 	}
-	if a.catalog, err = openCatalog(config.Catalog, config.Client, name); err != nil {
+	if a.catalog, err = openCatalog(config, name); err != nil {
 		return nil, err
+	}
+	if vended {
+		a.remote = &storage.Vended{Client: config.Client, Below: below}
+		a.catalog.header.Set("X-Iceberg-Access-Delegation", "vended-credentials")
 	}
 	a.sink = newSink(config, a.remote, below)
 	return a, nil
@@ -60,7 +68,7 @@ func OpenIceberg(_ context.Context, config connector.SinkConfig) (connector.Sink
 
 // Connect implements connector.ConnectingSink.
 func (a *appender) Connect(ctx context.Context) error {
-	loaded, err := a.catalog.load(ctx)
+	loaded, err := a.load(ctx)
 	if err == nil {
 		_, err = a.table(loaded)
 	}
@@ -68,6 +76,17 @@ func (a *appender) Connect(ctx context.Context) error {
 		return (&failure.SinkNotStarted{Emitter: a.config.Emitter}).WithCause(err)
 	}
 	return a.sink.Connect(ctx)
+}
+
+// load also takes the credentials that come with the table. Each attempt begins so, and thus none keeps those that have expired.
+func (a *appender) load(ctx context.Context) (*metadata, error) {
+	loaded, err := a.catalog.load(ctx)
+	if vended, is := a.remote.(*storage.Vended); is && err == nil {
+		if err := vended.Renew(loaded.access); err != nil {
+			return nil, a.catalog.unfit("comes without usable credentials from the catalogue").WithCause(err)
+		}
+	}
+	return loaded, err
 }
 
 // table judges a table as it is defined now.
@@ -100,7 +119,7 @@ func (a *appender) Publish(ctx context.Context, messages []connector.Message, ou
 // attempt never appends twice. An earlier attempt that has succeeded is found in the table. One that is still on its
 // way builds on the same head as this one, or on an older, so the catalogue takes at most one of them.
 func (a *appender) attempt(ctx context.Context, parts []*connector.Part) error {
-	loaded, err := a.catalog.load(ctx)
+	loaded, err := a.load(ctx)
 	if err != nil || loaded.has(parts[0].Commit) {
 		return err
 	}
@@ -112,7 +131,7 @@ func (a *appender) attempt(ctx context.Context, parts []*connector.Part) error {
 	if a.rows == 0 {
 		return nil
 	}
-	if err := a.upload(ctx); err != nil {
+	if err := a.upload(ctx, parts[0]); err != nil {
 		return err
 	}
 	added, err := a.snapshotOn(ctx, loaded)

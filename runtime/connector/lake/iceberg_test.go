@@ -2,6 +2,7 @@ package lake
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -12,6 +13,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/apache/iceberg-go"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -19,6 +21,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/connectortest"
 	"nervix/runtime/connector/lake/laketest"
 	"nervix/runtime/connector/table/tabletest"
 )
@@ -164,7 +167,14 @@ func TestATableThatIsMadeAnewGetsNewFiles(t *testing.T) {
 		serve(w, r)
 	})
 	require.NoError(t, s.commit(s.rows(`[1]`)))
-	require.Equal(t, map[int]int64{2: 1}, cloud.Files("d.t")[0].ValueCounts())
+	require.Equal(t, map[int]int64{2: 1}, cloud.Entries("d.t")[0].DataFile().ValueCounts())
+}
+
+func TestFilesInAnotherAccountAreRefused(t *testing.T) {
+	cloud := laketest.NewCloud(t, nil)
+	cloud.Create(buckets["AZURE_BLOB"], laketest.Table{Name: "d.t", Columns: idTable.Columns, Properties: map[string]string{"write.data.path": "abfss://lake@other/a"}})
+	s := open(t, OpenIceberg, tableConfig(cloud, "AZURE_BLOB", ids))
+	require.ErrorContains(t, s.commit(s.rows(`[1]`)), "has files in the account 'other'")
 }
 
 func TestAnUnfitTableKeepsTheRowsWaiting(t *testing.T) {
@@ -244,12 +254,73 @@ func TestEachPartitionHasItsFile(t *testing.T) {
 		ids[0], tabletest.Column("at", datatype.KindDatetime))
 	require.NoError(t, s.commit(s.rows(`[11,-1,19,null]`, `["1970-01-01T01:00:00Z","1969-12-31T23:59:59Z","1970-01-01T01:59:59Z",null]`)))
 	var got []string
-	for _, file := range cloud.Files("d.t") {
+	for _, entry := range cloud.Entries("d.t") {
+		file := entry.DataFile()
 		got = append(got, fmt.Sprint(file.Partition(), file.Count(), file.LowerBoundValues()[1], file.NullValueCounts()[1]))
 	}
 	require.Equal(t, []string{
 		"map[1000:10 1001:1] 2 [11 0 0 0 0 0 0 0] 0", "map[1000:-10 1001:-1] 1 [255 255 255 255 255 255 255 255] 0", "map[1000:<nil> 1001:<nil>] 1 [] 1",
 	}, got)
+}
+
+const mergeCount, metrics = "commit.manifest.min-count-to-merge", "write.metadata.metrics."
+
+func TestManifestsAreMergedAsTheTableSays(t *testing.T) {
+	text := datatype.KindString
+	for _, c := range []struct {
+		version, want   int
+		property, value string
+	}{
+		{1, 2, mergeCount, "4"}, {2, 2, mergeCount, "4"}, {3, 2, mergeCount, "4"}, {2, 6, mergeCount, "7"},
+		{2, 6, "commit.manifest-merge.enabled", "false"}, {2, 6, "commit.manifest.target-size-bytes", "1"},
+	} {
+		cloud, s := openTable(t, laketest.Table{
+			Name: "d.t", Version: c.version, Properties: map[string]string{mergeCount: "4", c.property: c.value},
+			Columns:    []string{"a binary", "b decimal(9,2)", "c timestamptz", "d uuid"},
+			Partitions: []string{"a identity the-größe 1.a", "b identity 1st", "c identity a.b", "c day a_x2Eb", "d identity"},
+		}, tabletest.Column("a", text), tabletest.Column("b", text), tabletest.Column("c", datatype.KindDatetime), tabletest.Column("d", text))
+		var want, got []string
+		show := func(entry iceberg.ManifestEntry) string {
+			file := entry.DataFile()
+			return fmt.Sprintf("%v %#v", []any{entry.SnapshotID(), entry.SequenceNum(), file.FilePath(), file.LowerBoundValues(), *cmp.Or(file.FirstRowID(), new(int64))}, file.Partition())
+		}
+		for n := range 6 {
+			cloud.Change("d.t", "next-row-id", 100*n)
+			require.NoError(t, s.commit(s.rows(`["",null]`, fmt.Sprintf(`["-%d.5",null]`, n), `["1969-12-31T12:00:00Z",null]`, `["f79c3e09-677c-4bbd-a479-3f349cb785e7",null]`)))
+			for _, entry := range cloud.Entries("d.t")[2*n:] {
+				want = append(want, show(entry))
+			}
+		}
+		for _, entry := range cloud.Entries("d.t") {
+			got = append(got, show(entry))
+		}
+		require.ElementsMatch(t, want, got, c)
+		require.Len(t, cloud.Manifests("d.t"), c.want, c)
+	}
+}
+
+func TestAManifestThatCannotBeMergedStopsNoCommit(t *testing.T) {
+	cloud, s := openTable(t, laketest.Table{Name: "d.t", Columns: idTable.Columns, Properties: map[string]string{mergeCount: "3"}}, ids...)
+	for n := range 5 {
+		require.NoError(t, s.commit(s.rows(`[1]`)))
+		require.Equal(t, n == 2 || n == 3, connectortest.Standing(s.config.Notices, "manifests") != "", n)
+		if n == 0 {
+			_, key, _ := strings.Cut(cloud.Manifests("d.t")[0].FilePath(), "lake/")
+			clear(cloud.Objects(key)[key])
+		}
+	}
+	require.Len(t, cloud.Manifests("d.t"), 4, "the two of the failed merge stay, and the next two are merged")
+}
+
+func TestManifestsHaveTheMetricsThatTheTableAllows(t *testing.T) {
+	for mode, want := range map[string]string{"none": "map[] -", "Counts": "map[1:2] -", "truncate(2)": "map[1:2] aä-zc", "full": "map[1:2] aäa-zbz"} {
+		for _, properties := range []map[string]string{{metrics + "default": mode}, {metrics + "default": "truncate(1)", metrics + "column.x": mode}} {
+			cloud, s := openTable(t, laketest.Table{Name: "d.t", Columns: []string{"x string"}, Properties: properties}, tabletest.Column("x", datatype.KindString))
+			require.NoError(t, s.commit(s.rows(`["zbz","aäa"]`)))
+			file := cloud.Entries("d.t")[0].DataFile()
+			require.Equal(t, want, fmt.Sprintf("%v %s-%s", file.ValueCounts(), file.LowerBoundValues()[1], file.UpperBoundValues()[1]))
+		}
+	}
 }
 
 func TestAnEmptyTextIsTheBoundOfItsPartitions(t *testing.T) {
@@ -272,9 +343,13 @@ func TestLoginsOfACatalogue(t *testing.T) {
 		header, shape string
 	}{
 		"token":      {[]string{"token", "abc"}, "Authorization", "^Bearer abc$"},
-		"credential": {[]string{"credential", "me:a:b", "scope", "all"}, "Authorization", "^Bearer me/a:b/all$"},
-		"signature":  {[]string{"rest.sigv4-enabled", "true", "rest.signing-name", "glue", "rest.signing-region", "eu"}, "Authorization", `^AWS4-HMAC-SHA256 Credential=test/\d+/eu/glue/`},
-		"header":     {[]string{"header.X-Realm", "shop"}, "X-Realm", "^shop$"},
+		"credential": {[]string{"credential", "me:a:b", "scope", "all"}, "Authorization", `^Bearer /v1/oauth/tokens\|client_id=me&client_secret=a%3Ab&grant_type=client_credentials&scope=all$`},
+		"issuer": {
+			[]string{"credential", "s", "oauth2-server-uri", "CLOUD/token/?a=b", "audience", "x", "resource", "y", "header.X-Realm", "shop"},
+			"Authorization", `^Bearer /token/\?a=b\|shopaudience=x&client_secret=s&grant_type=client_credentials&resource=y&scope=catalog$`,
+		},
+		"signature": {[]string{"rest.sigv4-enabled", "true", "rest.signing-name", "glue", "rest.signing-region", "eu"}, "Authorization", `^AWS4-HMAC-SHA256 Credential=test/\d+/eu/glue/`},
+		"header":    {[]string{"header.X-Realm", "shop"}, "X-Realm", "^shop$"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cloud := laketest.NewCloud(t, nil)
@@ -282,9 +357,9 @@ func TestLoginsOfACatalogue(t *testing.T) {
 			var header, warehouse atomic.Value
 			cloud.Play(func(w http.ResponseWriter, r *http.Request, serve http.HandlerFunc) {
 				switch {
-				case r.URL.Path == "/v1/oauth/tokens":
+				case strings.Contains(r.URL.Path, "/token") && r.ParseForm() == nil:
 					w.Header().Set("Content-Type", "application/json")
-					fmt.Fprintf(w, `{"access_token":"%s/%s/%s"}`, r.FormValue("client_id"), r.FormValue("client_secret"), r.FormValue("scope"))
+					fmt.Fprintf(w, `{"access_token":"%s|%s%s"}`, r.RequestURI, r.Header.Get("X-Realm"), r.PostForm.Encode())
 					return
 				case r.URL.Path == "/v1/config":
 					warehouse.Store(r.FormValue("warehouse"))
@@ -293,13 +368,54 @@ func TestLoginsOfACatalogue(t *testing.T) {
 				}
 				serve(w, r)
 			})
-			config := tableConfig(cloud, "S3", ids, append(c.settings, "warehouse", "a&b")...)
+			settings := strings.Fields(strings.Replace(strings.Join(c.settings, " "), "CLOUD", cloud.URL, 1))
+			config := tableConfig(cloud, "S3", ids, append(settings, "warehouse", "a&b")...)
 			config.Sink = &revision.IcebergSink{Table: "a.b.t", Location: "s3://lake/a.b.t/"}
 			s := open(t, OpenIceberg, config)
 			require.NoError(t, s.commit(s.rows(`[1]`)))
 			require.Regexp(t, c.shape, header.Load())
 			require.Equal(t, "a&b", warehouse.Load())
 		})
+	}
+}
+
+func TestCredentialsThatTheCatalogueHandsOut(t *testing.T) {
+	for system, c := range map[string]struct{ own, config string }{
+		"S3":         {"access_key_id  secret_access_key ", `{"s3.access-key-id":"KEY","s3.secret-access-key":"b","s3.endpoint":"no address","tls_ca_file":"/a"}`},
+		"GCS":        {"token ", `{"gcs.oauth2.token":"KEY","gcs.oauth2.token-expires-at":1}`},
+		"AZURE_BLOB": {"account_key ", `{"adls.sas-token.account.dfs.core.windows.net":"sig=KEY","adls.sas-token.accounts":"sig=other"}`},
+	} {
+		cloud := laketest.NewCloud(t, nil)
+		config, location := tableConfig(cloud, system, ids), cloud.Create(buckets[system], idTable)
+		var loads, expired atomic.Int32
+		handOut := func(members string) {
+			cloud.Play(func(w http.ResponseWriter, r *http.Request, serve http.HandlerFunc) {
+				login, loaded := r.Header.Get("Authorization")+r.URL.RawQuery, httptest.NewRecorder()
+				switch {
+				case r.Method == http.MethodGet && strings.Contains(r.URL.Path, "/tables/") && r.Header.Get("X-Iceberg-Access-Delegation") == "vended-credentials":
+					serve(loaded, r)
+					fmt.Fprint(w, "{", strings.ReplaceAll(members, "KEY", fmt.Sprint("key", loads.Add(1))), ",", loaded.Body.String()[1:])
+				case loads.Load() > 0 && !strings.HasPrefix(r.URL.Path, "/v1/") && (!strings.Contains(login, fmt.Sprint("key", loads.Load())) || loads.Load() == expired.Load()):
+					http.Error(w, "<Code>ExpiredToken</Code>", http.StatusBadRequest)
+				default:
+					serve(w, r)
+				}
+			})
+		}
+		handOut(`"config":{}`)
+		s := open(t, OpenIceberg, config)
+		require.NoError(t, s.commit(s.rows(`[1]`)), "a client with a login asks for none")
+		config.Client = cloud.Client(system, strings.Split(c.own, " ")...)
+		s = open(t, OpenIceberg, config)
+		part, wrong := s.rows(`[2]`), strings.ReplaceAll(c.config, "KEY", "wrong")
+		require.ErrorContains(t, s.commit(part), "comes without usable credentials from the catalogue: setting")
+		handOut(`"config":` + c.config)
+		expired.Store(2)
+		require.ErrorContains(t, s.commit(part), "ExpiredToken")
+		require.NoError(t, s.commit(part))
+		handOut(fmt.Sprintf(`"config":%[1]s,"storage-credentials":[{"prefix":"%[3]s/","config":%[2]s},{"prefix":"%[4]s","config":%[1]s},{"prefix":"%[3]s/other","config":%[1]s}]`, wrong, c.config, location, buckets[system]))
+		require.NoError(t, s.commit(s.rows(`[3]`)))
+		require.Equal(t, []string{`{"id":1}`, `{"id":2}`, `{"id":3}`}, cloud.Scan("d.t"))
 	}
 }
 

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/google/uuid"
+
+	"nervix/runtime/connector/lake/storage"
 )
 
 const (
@@ -31,6 +33,8 @@ type metadata struct {
 	Current    *int64                                `json:"current-snapshot-id"`
 	Snapshots  []snapshot                            `json:"snapshots"`
 	Refs       map[string]map[string]json.RawMessage `json:"refs"`
+
+	access storage.Access
 }
 
 type snapshot struct {
@@ -72,6 +76,14 @@ func (m *metadata) folder(kind string) string {
 		return strings.TrimRight(given, "/") + "/"
 	}
 	return strings.TrimRight(m.Location, "/") + "/" + kind + "/"
+}
+
+// number returns a property; absent also stands for one that is no number.
+func (m *metadata) number(name string, absent int64) int64 {
+	if value, err := strconv.ParseInt(m.Properties[name], 10, 64); err == nil {
+		return value
+	}
+	return absent
 }
 
 // decodeCurrent decodes the entry of a list that has an id under a key.

@@ -78,7 +78,7 @@ func (f Folders) open(config connector.SinkConfig, plan *revision.Objects, forma
 	if tooLong(below) {
 		return nil, &failure.UnfitLocation{Location: plan.Location, Reason: "is too long"}
 	}
-	store, err := storage.Open(config.Client, below, f)
+	store, err := storage.Open(config.Client, below, config.Host, f)
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func (o *objects) Publish(ctx context.Context, messages []connector.Message, out
 				return err
 			}
 		}
-		if err := o.upload(ctx); err != nil {
+		if err := o.upload(ctx, parts[0]); err != nil {
 			return err
 		}
 		o.report(len(o.files))

@@ -3,6 +3,7 @@ package lake
 import (
 	"encoding/binary"
 	"fmt"
+	"regexp"
 	"slices"
 	"time"
 
@@ -53,6 +54,22 @@ func (t *table) partition() (fault string) {
 		t.levels = append(t.levels, l)
 	}
 	return ""
+}
+
+// notAvro finds what Avro does not allow in a name.
+var notAvro = regexp.MustCompile(`^[0-9]|[^A-Za-z0-9_]`)
+
+// namedForAvro returns the partitions with names that a manifest can have. Readers go by the ids of the fields.
+func namedForAvro(spec iceberg.PartitionSpec) iceberg.PartitionSpec {
+	var fields []iceberg.PartitionField
+	for _, field := range spec.Fields() {
+		field.Name = notAvro.ReplaceAllStringFunc(field.Name, func(letter string) string { return fmt.Sprintf("_x%X", []rune(letter)[0]) })
+		for slices.ContainsFunc(fields, func(other iceberg.PartitionField) bool { return other.Name == field.Name }) {
+			field.Name += "_"
+		}
+		fields = append(fields, field)
+	}
+	return iceberg.NewPartitionSpecID(spec.ID(), fields...)
 }
 
 func (l *level) appendCode(key []byte, column arrow.Array, row int) []byte {

@@ -3,6 +3,7 @@ package lake
 import (
 	"context"
 	"fmt"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -76,13 +77,16 @@ func (s *sink) add(at location.Location, content []byte, rows int) {
 }
 
 // upload stores the files that are not stored yet.
-func (s *sink) upload(ctx context.Context) error {
+func (s *sink) upload(ctx context.Context, first *connector.Part) error {
+	if first.Sent == nil {
+		first.Sent = new(sync.Map)
+	}
 	uploads, going := errgroup.WithContext(ctx)
 	uploads.SetLimit(storage.Uploads)
 	for i := 0; i < len(s.files) && going.Err() == nil; i++ {
 		if f := &s.files[i]; f.content != nil {
 			uploads.Go(func() error {
-				err := s.store.Put(ctx, f.at, f.content)
+				err := storage.Write(ctx, s.store, f.at, f.content, first.Sent)
 				if err == nil {
 					s.held.Add(-int64(cap(f.content)))
 					f.content = nil

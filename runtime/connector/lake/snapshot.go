@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"sync"
 	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -16,6 +17,7 @@ import (
 
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/lake/storage"
+	"nervix/runtime/net/location"
 )
 
 // draft is a commit whose data files and manifest are encoded. They serve every attempt, whatever others commit meanwhile.
@@ -23,9 +25,11 @@ type draft struct {
 	// table and version are the UUID and the format of the table that it was made for.
 	table   string
 	version int
+	layout  *table
 
 	snapshotID   int64
 	manifest     iceberg.ManifestFile
+	merger       merger
 	files, bytes int
 	// last is the snapshot of the last attempt. Its list of manifests is stored.
 	last *snapshot
@@ -38,7 +42,7 @@ func (a *appender) encode(ctx context.Context, loaded *metadata, parts []*connec
 	if err != nil {
 		return err
 	}
-	a.draft = draft{table: loaded.UUID, version: loaded.Version, snapshotID: 1 + rand.Int64N(math.MaxInt64)}
+	a.draft = draft{table: loaded.UUID, version: loaded.Version, layout: t, snapshotID: 1 + rand.Int64N(math.MaxInt64)}
 	var entries []iceberg.ManifestEntry
 	for _, rows := range groupRows(parts, t.prepare) {
 		data, err := a.encodeData(ctx, t, loaded.folder("data")+uuid.NewString()+".parquet", rows)
@@ -80,11 +84,37 @@ func (a *appender) encodeData(ctx context.Context, t *table, path string, rows *
 }
 
 func (a *appender) addAt(path string, content []byte, rows int) error {
-	at, err := storage.Locate(a.config.Client, path)
+	at, err := a.locate(path)
 	if err == nil {
 		a.add(at, content, rows)
 	}
 	return err
+}
+
+// locate refuses a file in another account of Azure, which the store would put into its own.
+func (a *appender) locate(path string) (location.Location, error) {
+	at, err := storage.Locate(a.config.Client, path)
+	if err == nil && at.Account != "" && a.below.Account != "" && at.Account != a.below.Account {
+		err = a.catalog.unfit("has files in the account '" + at.Account + "', and LOCATION names another")
+	}
+	return at, err
+}
+
+// put stores a file whose name is new in each attempt.
+func (a *appender) put(ctx context.Context, path string, content []byte) error {
+	at, err := a.locate(path)
+	if err != nil {
+		return err
+	}
+	return storage.Write(ctx, a.store, at, content, new(sync.Map))
+}
+
+func (a *appender) get(ctx context.Context, path string) ([]byte, error) {
+	at, err := a.locate(path)
+	if err != nil {
+		return nil, err
+	}
+	return a.remote.Get(ctx, at)
 }
 
 // snapshotOn stores a list of the manifests of the head and that of the draft, and returns the snapshot that has it.
@@ -108,7 +138,7 @@ func (a *appender) snapshotOn(ctx context.Context, loaded *metadata) (*snapshot,
 		if err != nil || slices.ContainsFunc(earlier, func(m iceberg.ManifestFile) bool { return m.FilePath() == a.draft.manifest.FilePath() }) {
 			return nil, err
 		}
-		manifests = append(manifests, earlier...)
+		manifests = append(manifests, a.merge(ctx, loaded, earlier)...)
 	}
 	content, err := listOf(loaded, added, manifests)
 	if err != nil {
@@ -117,11 +147,7 @@ func (a *appender) snapshotOn(ctx context.Context, loaded *metadata) (*snapshot,
 	added.Summary = a.summary(parent)
 	// A bucket for tables may take only the names that the reference implementation gives.
 	added.Manifests = loaded.folder("metadata") + "snap-" + strconv.FormatInt(added.ID, 10) + "-1-" + uuid.NewString() + ".avro"
-	at, err := storage.Locate(a.config.Client, added.Manifests)
-	if err == nil {
-		err = a.store.Put(ctx, at, content)
-	}
-	if err != nil {
+	if err := a.put(ctx, added.Manifests, content); err != nil {
 		return nil, err
 	}
 	a.draft.last = added
@@ -129,11 +155,7 @@ func (a *appender) snapshotOn(ctx context.Context, loaded *metadata) (*snapshot,
 }
 
 func (a *appender) manifestsOf(ctx context.Context, s *snapshot) ([]iceberg.ManifestFile, error) {
-	at, err := storage.Locate(a.config.Client, s.Manifests)
-	if err != nil {
-		return nil, err
-	}
-	content, err := a.remote.Get(ctx, at)
+	content, err := a.get(ctx, s.Manifests)
 	if err != nil {
 		return nil, err
 	}

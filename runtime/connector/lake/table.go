@@ -28,11 +28,13 @@ type table struct {
 	// columns are those of the table that the fields of the layout stand for.
 	columns []iceberg.NestedField
 	levels  []*level
+	// properties are those of the table.
+	properties map[string]string
 }
 
 // newTable returns as a predicate why no row could be written.
 func newTable(name string, m *metadata, values []revision.Field) (t *table, fault string) {
-	t = &table{name: name}
+	t = &table{name: name, properties: m.Properties}
 	switch {
 	case m.Version < 1 || m.Version > 3:
 		return nil, fmt.Sprintf("has format version %d, and only 1 to 3 are written", m.Version)
@@ -55,6 +57,7 @@ func newTable(name string, m *metadata, values []revision.Field) (t *table, faul
 	if fault = cmp.Or(t.match(values), t.partition()); fault != "" {
 		return nil, fault
 	}
+	t.spec = namedForAvro(t.spec)
 	return t, ""
 }
 

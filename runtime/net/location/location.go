@@ -12,6 +12,8 @@ import (
 type Location struct {
 	// Bucket is empty in a folder. Account is that of Azure, if the text names one.
 	Bucket, Account string
+	// Host serves the blobs of that account. It is empty in Azure's public cloud.
+	Host string
 	// Key has no slash at either end. It is not percent-decoded, as in Iceberg and Hadoop.
 	Key string
 }
@@ -40,6 +42,9 @@ func Parse(system, text string) (l Location, fault string) {
 		if container, host, found := strings.Cut(l.Bucket, "@"); found && system == "AZURE_BLOB" && name.MatchString(host) {
 			l.Bucket = container
 			l.Account, _, _ = strings.Cut(host, ".")
+			if host = strings.ToLower(host); strings.Contains(host, ".") && !strings.HasSuffix(host, ".core.windows.net") {
+				l.Host = strings.Replace(host, ".dfs.", ".blob.", 1)
+			}
 		}
 		if !name.MatchString(l.Bucket) {
 			return Location{}, "must name a bucket or container behind " + scheme + "://"

@@ -11,6 +11,7 @@ func TestLocations(t *testing.T) {
 	for given, want := range map[[2]string]Location{
 		{"S3", "s3://lake/a b/c%20/"}:                              {Bucket: "lake", Key: "a b/c%20"},
 		{"GCS", "gs://lake"}:                                       {Bucket: "lake"},
+		{"AZURE_BLOB", "abfss://c@a.dfs.core.usgovcloudapi.net"}:   {Bucket: "c", Account: "a", Host: "a.blob.core.usgovcloudapi.net"},
 		{"AZURE_BLOB", "abfss://lake@acme.dfs.core.windows.net/a"}: {Bucket: "lake", Account: "acme", Key: "a"},
 		{"FOLDER", "a/b"}:                                          {Key: "a/b"},
 		{"FOLDER", ""}:                                             {},

@@ -19,10 +19,11 @@ type Table struct {
 	Name string
 	// Columns are "name type", with " required" behind where that holds. A type "[long]" is a list.
 	Columns []string
-	// Partitions are "column transform".
+	// Partitions are "column transform", and then perhaps a name.
 	Partitions []string
 	// Version is the format; default 2.
-	Version int
+	Version    int
+	Properties map[string]string
 }
 
 // schema numbers the columns from 1, and the elements of lists behind them.
@@ -44,8 +45,9 @@ func (t Table) spec() object {
 	fields := []object{}
 	for i, partition := range t.Partitions {
 		name, transform, _ := strings.Cut(partition, " ")
+		transform, own, _ := strings.Cut(transform, " ")
 		source := slices.IndexFunc(t.Columns, func(column string) bool { return strings.HasPrefix(column, name+" ") })
-		fields = append(fields, object{"source-id": source + 1, "field-id": 1000 + i, "name": name + "_part", "transform": transform})
+		fields = append(fields, object{"source-id": source + 1, "field-id": 1000 + i, "name": cmp.Or(own, name+"_part"), "transform": transform})
 	}
 	return object{"spec-id": 0, "fields": fields}
 }
@@ -56,7 +58,7 @@ func (c *Cloud) Create(bucket string, t Table) string {
 	defer c.mu.Unlock()
 	c.tables[t.Name] = object{
 		"format-version": cmp.Or(t.Version, 2), "table-uuid": uuid.NewString(), "location": bucket + "/" + t.Name, "snapshots": []object{},
-		"schemas": []object{t.schema()}, "current-schema-id": 0, "partition-specs": []object{t.spec()}, "default-spec-id": 0,
+		"schemas": []object{t.schema()}, "current-schema-id": 0, "partition-specs": []object{t.spec()}, "default-spec-id": 0, "properties": t.Properties,
 	}
 	return bucket + "/" + t.Name
 }
@@ -124,24 +126,23 @@ func (c *Cloud) Manifests(table string) []iceberg.ManifestFile {
 	return manifests
 }
 
-// Files returns the data files of the last snapshot of a table, the oldest commit first.
-func (c *Cloud) Files(table string) (files []iceberg.DataFile) {
+// Entries returns the data files of the last snapshot of a table, the oldest manifest first.
+func (c *Cloud) Entries(table string) (all []iceberg.ManifestEntry) {
 	for _, manifest := range slices.Backward(c.Manifests(table)) {
 		content := c.content(manifest.FilePath())
 		require.Len(c.t, content, int(manifest.Length()))
 		entries, err := iceberg.ReadManifest(manifest, bytes.NewReader(content), true)
 		require.NoError(c.t, err)
-		for _, entry := range entries {
-			files = append(files, entry.DataFile())
-		}
+		all = append(all, entries...)
 	}
-	return files
+	return all
 }
 
 // Scan returns the rows of a table as JSON.
 func (c *Cloud) Scan(table string) (rows []string) {
-	for _, file := range c.Files(table) {
-		rows = append(rows, Rows(c.t, map[string][]byte{file.FilePath(): c.content(file.FilePath())})...)
+	for _, entry := range c.Entries(table) {
+		path := entry.DataFile().FilePath()
+		rows = append(rows, Rows(c.t, map[string][]byte{path: c.content(path)})...)
 	}
 	return rows
 }

@@ -115,8 +115,10 @@ func (c *Cloud) put(w http.ResponseWriter, r *http.Request, key string) {
 	switch exists := c.objects[key] != nil; {
 	case exists && r.Header.Get("X-Ms-Blob-Type") != "":
 		http.Error(w, "<Code>BlobAlreadyExists</Code>", http.StatusConflict)
-	case exists && (r.Header.Get("If-None-Match") == "*" || r.URL.Query().Get("ifGenerationMatch") == "0"):
-		w.WriteHeader(http.StatusPreconditionFailed)
+	case exists && r.Header.Get("If-None-Match") == "*":
+		http.Error(w, "<Code>PreconditionFailed</Code>", http.StatusPreconditionFailed)
+	case exists && r.URL.Query().Get("ifGenerationMatch") == "0":
+		http.Error(w, `{"error":{"errors":[{"reason":"conditionNotMet"}]}}`, http.StatusPreconditionFailed)
 	default:
 		c.objects[key] = content
 		w.Header().Set("ETag", `"1"`)

@@ -38,7 +38,8 @@ def create(*definitions: str) -> None:
     for table in map(json.loads, definitions):
         catalog().create_namespace_if_not_exists(table["name"].rpartition(".")[0])
         schema, spec = Schema.model_validate(table["schema"]), PartitionSpec.model_validate(table["spec"])
-        print(catalog().create_table(table["name"], schema, partition_spec=spec, properties={"format-version": table["version"]}).location())
+        properties = {"format-version": table["version"], **(table["properties"] or {})}
+        print(catalog().create_table(table["name"], schema, partition_spec=spec, properties=properties).location())
 
 
 def scan(table: str, *conditions: str) -> None:
@@ -51,6 +52,13 @@ def plan(table: str, *conditions: str) -> None:
     """Prints how many files each condition has to read."""
     for condition in conditions:
         print(len(list(catalog().load_table(table).scan(row_filter=condition).plan_files())))
+
+
+def manifests(name: str, deleted: str) -> None:
+    """Prints how many the table has, and deletes rows."""
+    table = catalog().load_table(name)
+    print(len(table.inspect.manifests()))
+    table.delete(deleted)
 
 
 def change(name: str, row: str, renamed: str, to: str) -> None:
@@ -68,5 +76,5 @@ def objects(kind: str, location: str) -> None:
 
 
 if __name__ == "__main__":
-    commands: dict[str, Any] = {"create": create, "scan": scan, "plan": plan, "change": change, "objects": objects}
+    commands: dict[str, Any] = {"create": create, "scan": scan, "plan": plan, "manifests": manifests, "change": change, "objects": objects}
     commands[sys.argv[1]](*sys.argv[2:])

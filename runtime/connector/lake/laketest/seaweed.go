@@ -94,7 +94,7 @@ func (s *Seaweed) Foreign(t testing.TB, arguments ...string) []string {
 func (s *Seaweed) Create(t testing.TB, tables ...Table) []string {
 	arguments := []string{"create"}
 	for _, table := range tables {
-		text, err := json.Marshal(object{"name": table.Name, "schema": table.schema(), "spec": table.spec(), "version": strconv.Itoa(cmp.Or(table.Version, 2))})
+		text, err := json.Marshal(object{"name": table.Name, "schema": table.schema(), "spec": table.spec(), "properties": table.Properties, "version": strconv.Itoa(cmp.Or(table.Version, 2))})
 		require.NoError(t, err)
 		arguments = append(arguments, string(text))
 	}

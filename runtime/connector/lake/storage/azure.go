@@ -6,7 +6,6 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
-	"errors"
 	"maps"
 	"net/http"
 	"net/url"
@@ -15,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"nervix/generated/clientconfig"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/location"
 )
@@ -24,54 +24,53 @@ const azureVersion = "2021-08-06"
 
 type azure struct{ *Service }
 
-// azureSettings looks a value up in its own setting, and then in the connection string.
-type azureSettings struct {
-	connector.Settings
-	connection map[string]string
-}
-
-// get also returns the setting that has given the value.
-func (s azureSettings) get(setting, part string) (value, from string) {
-	if value = Text(s.Settings, setting); value != "" || s.connection[part] == "" {
-		return value, setting
+func openAzure(settings connector.Settings, below location.Location, host connector.HostIdentity) (_ Remote, err error) {
+	var c clientconfig.AzureBlob
+	if err := settings.Read(&c); err != nil {
+		return nil, err
 	}
-	return s.connection[part], "connection_string"
-}
-
-func openAzure(own connector.Settings, below location.Location) (Remote, error) {
-	settings := azureSettings{own, map[string]string{}}
-	for part := range strings.SplitSeq(Text(own, "connection_string"), ";") {
+	connection := map[string]string{}
+	for part := range strings.SplitSeq(c.ConnectionString, ";") {
 		name, value, _ := strings.Cut(part, "=")
-		settings.connection[strings.ToLower(strings.TrimSpace(name))] = strings.TrimSpace(value)
+		connection[strings.ToLower(strings.TrimSpace(name))] = strings.TrimSpace(value)
 	}
-	if strings.Contains(own.Get("connection_string"), connector.Unread) {
-		settings.connection = map[string]string{"accountname": connector.Unread, "accountkey": connector.Unread}
+	if strings.Contains(c.ConnectionString, connector.Unread) {
+		connection = map[string]string{"accountname": connector.Unread, "accountkey": connector.Unread}
 	}
-	account, _ := settings.get("account_name", "accountname")
-	if account = cmp.Or(account, below.Account); account == "" {
-		_, err := own.Require("account_name")
-		return nil, err
+	// get looks into the connection string for a setting that is absent, and also returns where the value is from.
+	get := func(value, setting, part string) (string, string) {
+		if value != "" || connection[part] == "" {
+			return value, setting
+		}
+		return connection[part], "connection_string"
 	}
-	address, from := settings.get("endpoint", "blobendpoint")
-	if address == "" {
-		address = cmp.Or(settings.connection["defaultendpointsprotocol"], "https") + "://" + account + ".blob." + cmp.Or(settings.connection["endpointsuffix"], "core.windows.net")
+	account := cmp.Or(c.AccountName, connection["accountname"], below.Account)
+	if account == "" {
+		return nil, settings.Missing("account_name")
 	}
-	service, err := NewService("Azure", own, from, address)
-	if err != nil {
-		return nil, err
+	server := cmp.Or(below.Host, account+".blob.core.windows.net")
+	if suffix := connection["endpointsuffix"]; suffix != "" {
+		server = account + ".blob." + suffix
 	}
-	a := azure{service}
-	if key, from := settings.get("account_key", "accountkey"); key != "" {
-		return a, a.useKey(own, from, account, key)
+	address, addressFrom := get(c.Endpoint, "endpoint", "blobendpoint")
+	key, keyFrom := get(c.AccountKey, "account_key", "accountkey")
+	signature, signatureFrom := get(c.SASToken, "sas_token", "sharedaccesssignature")
+	var a azure
+	a.Service, err = NewService("Azure", settings, addressFrom, cmp.Or(address, cmp.Or(connection["defaultendpointsprotocol"], "https")+"://"+server), c.Timeout)
+	switch {
+	case err != nil:
+	case c.HostIdentity && cmp.Or(key, signature, c.ClientSecret) != "":
+		err = settings.Invalid("host_identity", BesideALogin)
+	case c.HostIdentity:
+		a.useBearer(func(ctx context.Context, to *url.URL) (string, error) { return host.Azure(ctx, to, c.ClientID) })
+	case key != "":
+		err = a.useKey(settings, keyFrom, account, key)
+	case signature != "":
+		err = a.useSignature(settings, signatureFrom, signature)
+	default:
+		err = a.useApplication(settings, &c)
 	}
-	if signature, from := settings.get("sas_token", "sharedaccesssignature"); signature != "" {
-		return a, a.useSignature(own, from, signature)
-	}
-	if Text(own, "client_secret") == "" {
-		_, err := own.Require("account_key")
-		return nil, err
-	}
-	return a, a.useApplication(own)
+	return a, err
 }
 
 func (a azure) useKey(settings connector.Settings, from, account, text string) error {
@@ -116,21 +115,20 @@ func (a azure) useSignature(settings connector.Settings, from, signature string)
 	return nil
 }
 
-func (a azure) useApplication(settings connector.Settings) error {
-	tenant, err := settings.Require("tenant_id")
-	if err != nil {
-		return err
+func (a azure) useApplication(settings connector.Settings, c *clientconfig.AzureBlob) error {
+	switch {
+	case c.ClientSecret == "":
+		return settings.Missing("account_key")
+	case c.TenantID == "":
+		return settings.Missing("tenant_id")
+	case c.ClientID == "":
+		return settings.Missing("client_id")
 	}
-	id, err := settings.Require("client_id")
-	if err != nil {
-		return err
+	authority, err := formOf("authority_host").URL(settings, strings.TrimRight(c.AuthorityHost, "/"))
+	if err == nil {
+		a.UseCredentials(Below(authority, c.TenantID, "oauth2", "v2.0", "token"), c.ClientID, c.ClientSecret, url.Values{"scope": {"https://storage.azure.com/.default"}})
 	}
-	authority, err := Address(settings, "authority_host", cmp.Or(Text(settings, "authority_host"), "https://login.microsoftonline.com"))
-	if err != nil {
-		return err
-	}
-	a.UseCredentials(Below(authority, tenant, "oauth2", "v2.0", "token"), id, Text(settings, "client_secret"), "https://storage.azure.com/.default")
-	return nil
+	return err
 }
 
 func (a azure) request(ctx context.Context, method string, at location.Location, header http.Header, body []byte) (http.Header, []byte, error) {
@@ -142,9 +140,6 @@ func (a azure) request(ctx context.Context, method string, at location.Location,
 func (a azure) Put(ctx context.Context, at location.Location, content []byte) error {
 	header := http.Header{"Content-Type": {"application/octet-stream"}, "If-None-Match": {"*"}, "X-Ms-Blob-Type": {"BlockBlob"}}
 	answered, _, err := a.request(ctx, http.MethodPut, at, header, content)
-	if refused, is := errors.AsType[*Refusal](err); is && (refused.Code == "BlobAlreadyExists" || refused.Code == "ConditionNotMet") {
-		return nil
-	}
 	if err == nil && answered.Get("ETag") == "" {
 		return a.Foreign("a stored blob has no ETag")
 	}

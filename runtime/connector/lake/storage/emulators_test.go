@@ -39,7 +39,7 @@ func TestEmulatorOfAzure(t *testing.T) {
 	mac.Write([]byte(strings.Join([]string{"account", "rwc", "b", "co", "", "2099-01-01T00:00:00Z", "", "", "2019-02-02", ""}, "\n")))
 	signature := "sv=2019-02-02&sp=rwc&ss=b&srt=co&se=2099-01-01T00:00:00Z&sig=" + url.QueryEscape(base64.StdEncoding.EncodeToString(mac.Sum(nil)))
 	store := func(setting, value string) Remote {
-		return remote(t, &revision.Client{Name: "c", System: "AZURE_BLOB", Settings: []revision.Setting{
+		return opened(t, &revision.Client{Name: "c", System: "AZURE_BLOB", Settings: []revision.Setting{
 			{Key: "endpoint", Value: "http://" + address + "/account"}, {Key: "account_name", Value: "account"}, {Key: setting, Value: value},
 		}})
 	}
@@ -60,7 +60,7 @@ func TestEmulatorOfGCS(t *testing.T) {
 	data := t.TempDir()
 	require.NoError(t, os.Mkdir(filepath.Join(data, "lake"), 0o700))
 	servertest.New(t, address, emulator(t, "FAKE_GCS"), "-scheme", "http", "-host", "127.0.0.1", "-port", port, "-backend", "memory", "-data", data).Start()
-	keepsTheFirst(t, remote(t, &revision.Client{Name: "c", System: "GCS", Settings: []revision.Setting{
+	keepsTheFirst(t, opened(t, &revision.Client{Name: "c", System: "GCS", Settings: []revision.Setting{
 		{Key: "service_path", Value: "http://" + address}, {Key: "no_auth", Value: "true"},
 	}}), place)
 }

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"nervix/generated/clientconfig"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/location"
 )
@@ -32,11 +33,11 @@ type folder struct {
 }
 
 func openFolder(settings connector.Settings, below location.Location, folders []string) (Store, error) {
-	own, err := settings.Require("path")
-	if err != nil {
+	var c clientconfig.Folder
+	if err := settings.Read(&c); err != nil {
 		return nil, err
 	}
-	if !filepath.IsAbs(own) {
+	if !filepath.IsAbs(c.Path) {
 		return nil, settings.Invalid("path", "must be absolute")
 	}
 	for _, given := range folders {
@@ -44,7 +45,7 @@ func openFolder(settings connector.Settings, below location.Location, folders []
 		if err != nil || given == "" {
 			continue
 		}
-		if within, err := filepath.Rel(allowed, own); err == nil && filepath.IsLocal(within) {
+		if within, err := filepath.Rel(allowed, c.Path); err == nil && filepath.IsLocal(within) {
 			return &folder{allowed: allowed, within: within, drafts: below.Below(unfinished).Key}, nil
 		}
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 func openPath(path string, allowed ...string) (Store, error) {
-	return Open(&revision.Client{Name: "c", System: "FOLDER", Settings: []revision.Setting{{Key: "path", Value: path}}}, location.Location{Key: "out"}, allowed)
+	return Open(&revision.Client{Name: "c", System: "FOLDER", Settings: []revision.Setting{{Key: "path", Value: path}}}, location.Location{Key: "out"}, nil, allowed)
 }
 
 func TestAFolderMustBeAllowed(t *testing.T) {

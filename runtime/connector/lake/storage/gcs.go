@@ -12,6 +12,7 @@ import (
 	"golang.org/x/oauth2"
 	"golang.org/x/oauth2/jwt"
 
+	"nervix/generated/clientconfig"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/location"
 )
@@ -19,35 +20,34 @@ import (
 // gcs speaks the JSON API, which emulators have too.
 type gcs struct{ *Service }
 
-func openGCS(settings connector.Settings) (Remote, error) {
-	address := cmp.Or(Text(settings, "service_path"), Text(settings, "endpoint"), "https://storage.googleapis.com")
-	service, err := NewService("GCS", settings, "service_path", strings.TrimSuffix(strings.TrimRight(address, "/"), "/storage/v1"))
-	if err != nil {
+func openGCS(settings connector.Settings, host connector.HostIdentity) (_ Remote, err error) {
+	var c clientconfig.GCS
+	if err := settings.Read(&c); err != nil {
 		return nil, err
 	}
-	g := gcs{service}
-	never, err := Flag(settings, "no_auth", false)
-	if err != nil {
-		return nil, err
-	}
-	anonymous, err := Flag(settings, "allow_anonymous", false)
+	var g gcs
+	g.Service, err = NewService("GCS", settings, "service_path", strings.TrimSuffix(strings.TrimRight(c.ServicePath, "/"), "/storage/v1"), c.Timeout)
 	switch {
-	case err != nil || never:
-		return g, err
-	case Text(settings, "token") != "":
-		return g, service.UseToken(settings, "token")
-	case anonymous && Text(settings, "credentials_json") == "":
-		return g, nil
+	case err != nil:
+	case c.HostIdentity && (c.NoAuth || c.Token != "" || c.CredentialsJSON != ""):
+		err = settings.Invalid("host_identity", BesideALogin)
+	case c.HostIdentity:
+		g.UseGoogle(host)
+	case c.NoAuth:
+	case c.Token != "":
+		err = g.UseToken(settings, c.Token)
+	case c.CredentialsJSON != "":
+		err = g.useAccount(settings, c.CredentialsJSON)
+	case !c.AllowAnonymous:
+		err = settings.Missing("credentials_json")
 	}
-	return g, g.useAccount(settings)
+	return g, err
 }
 
 // useAccount takes only the key of a service account. Other kinds of credentials name files, programs and addresses of the host.
-func (g gcs) useAccount(settings connector.Settings) error {
-	const setting = "credentials_json"
-	text, err := settings.Require(setting)
-	if err != nil || strings.Contains(text, connector.Unread) {
-		return err
+func (g gcs) useAccount(settings connector.Settings, text string) error {
+	if strings.Contains(text, connector.Unread) {
+		return nil
 	}
 	if decoded, err := base64.StdEncoding.DecodeString(text); err == nil {
 		text = string(decoded)
@@ -59,9 +59,9 @@ func (g gcs) useAccount(settings connector.Settings) error {
 		KeyID string `json:"private_key_id"`
 		Login string `json:"token_uri"`
 	}
-	err = json.Unmarshal([]byte(text), &account)
+	err := json.Unmarshal([]byte(text), &account)
 	if key, _ := pem.Decode([]byte(account.Key)); err != nil || key == nil || account.Type != "service_account" || account.Email == "" {
-		return settings.Invalid(setting, "must be the key of a service account")
+		return settings.Invalid("credentials_json", "must be the key of a service account")
 	}
 	config := jwt.Config{
 		Email: account.Email, PrivateKey: []byte(account.Key), PrivateKeyID: account.KeyID,
@@ -76,24 +76,8 @@ func (g gcs) Put(ctx context.Context, at location.Location, content []byte) erro
 	target.RawQuery = "uploadType=media&ifGenerationMatch=0&name=" + Escape(at.Key)
 	_, answer, err := g.Call(ctx, http.MethodPost, target, http.Header{"Content-Type": {"application/octet-stream"}}, content)
 	var stored struct{ Name string }
-	switch {
-	case Refused(err, http.StatusPreconditionFailed):
-		return g.confirm(ctx, at, err)
-	case err == nil && (json.Unmarshal(answer, &stored) != nil || stored.Name != at.Key):
+	if err == nil && (json.Unmarshal(answer, &stored) != nil || stored.Name != at.Key) {
 		return g.Foreign("the answer does not name the stored object")
-	}
-	return err
-}
-
-// confirm returns a refusal unless the object exists: a policy of the organisation refuses with the same status. A login
-// that may only write has to believe it.
-func (g gcs) confirm(ctx context.Context, at location.Location, refusal error) error {
-	_, _, err := g.Call(ctx, http.MethodGet, Below(g.Address, "storage", "v1", "b", at.Bucket, "o", at.Key), nil, nil)
-	switch {
-	case Refused(err, http.StatusNotFound):
-		return refusal
-	case Refused(err, http.StatusForbidden):
-		return nil
 	}
 	return err
 }

@@ -3,77 +3,98 @@ package storage
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
+	"crypto/md5"
+	"encoding/base64"
+	"maps"
 	"net/http"
 	"net/url"
-	"regexp"
 	"strings"
 	"sync/atomic"
-	"time"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-	v4 "github.com/aws/aws-sdk-go-v2/aws/signer/v4"
-
+	"nervix/generated/clientconfig"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/amazon"
+	"nervix/runtime/net/httprule"
 	"nervix/runtime/net/location"
 )
 
 type s3 struct {
 	*Service
 	bucketInPath bool
+	// encryption has the headers of a write that ask for it.
+	encryption http.Header
 	// unconditional tells that the store does not know If-None-Match. A repetition then writes the same bytes again.
 	unconditional atomic.Bool
 }
 
-var regionName = regexp.MustCompile(`^[A-Za-z0-9_-]+$`)
-
-func regionOf(settings connector.Settings) string {
-	return cmp.Or(Text(settings, "region"), "us-east-1")
-}
-
-func openS3(settings connector.Settings) (Remote, error) {
-	region, endpoint := regionOf(settings), Text(settings, "endpoint")
-	if !regionName.MatchString(region) {
-		return nil, settings.Invalid("region", "must be a name such as us-east-1")
+func openS3(settings connector.Settings, host connector.HostIdentity) (Remote, error) {
+	var c clientconfig.S3
+	if err := settings.Read(&c); err != nil {
+		return nil, err
 	}
-	service, err := NewService("S3", settings, "endpoint", cmp.Or(endpoint, "https://s3."+region+".amazonaws.com"))
+	region, err := amazon.Region(settings, c.Region, "")
 	if err != nil {
 		return nil, err
 	}
-	s := &s3{Service: service}
-	if s.bucketInPath, err = Flag(settings, "path_style_access", endpoint != ""); err != nil {
-		return nil, err
+	s := &s3{bucketInPath: *cmp.Or(c.PathStyleAccess, new(c.Endpoint != "")), encryption: http.Header{}}
+	s.Service, err = NewService("S3", settings, "endpoint", cmp.Or(c.Endpoint, "https://s3."+region+".amazonaws.com"), c.Timeout)
+	if err == nil {
+		err = s.encrypt(settings, c.SseType, c.SseKey)
 	}
-	if anonymous, err := Flag(settings, "allow_anonymous", false); err != nil || anonymous && Text(settings, "access_key_id") == "" {
+	if err != nil || c.AllowAnonymous && c.AccessKeyID == "" && !c.HostIdentity {
 		return s, err
 	}
-	return s, service.sign(settings, "s3", region)
+	return s, s.sign(settings, &c, host, "s3", c.Region)
 }
 
-// UseKeys makes the service sign its requests with the keys of an S3 client. An empty region is that of the client.
-func (s *Service) UseKeys(client *revision.Client, name, region string) error {
-	settings := spelled(client, "s3.")
-	return s.sign(settings, name, cmp.Or(region, regionOf(settings)))
-}
-
-func (s *Service) sign(settings connector.Settings, name, region string) (err error) {
-	keys := aws.Credentials{SessionToken: Text(settings, "session_token")}
-	if keys.AccessKeyID, err = settings.Require("access_key_id"); err != nil {
-		return err
-	}
-	if keys.SecretAccessKey, err = settings.Require("secret_access_key"); err != nil {
-		return err
-	}
-	signer := v4.NewSigner(func(o *v4.SignerOptions) { o.DisableURIPathEscaping = name == "s3" })
-	s.login = func(request *http.Request, body []byte) error {
-		sum := sha256.Sum256(body)
-		digest := hex.EncodeToString(sum[:])
-		request.Header.Set("X-Amz-Content-Sha256", digest)
-		return signer.SignHTTP(request.Context(), keys, request, digest, name, region, time.Now())
+func (s *s3) encrypt(settings connector.Settings, kind, key string) error {
+	const header = "X-Amz-Server-Side-Encryption"
+	switch plain, err := base64.StdEncoding.DecodeString(key); {
+	case kind == "none":
+	case kind == "s3":
+		s.encryption.Set(header, "AES256")
+	case kind == "custom" && (err != nil || len(plain) != 32) && !strings.Contains(key, connector.Unread):
+		return settings.Invalid("sse.key", "must be a key of 32 bytes in Base64")
+	case kind == "custom": // reads need the key too
+		s.Header.Set(header+"-Customer-Algorithm", "AES256")
+		s.Header.Set(header+"-Customer-Key", key)
+		s.Header.Set(header+"-Customer-Key-Md5", digest(plain))
+	case httprule.ValueFault(key) != "":
+		return settings.Invalid("sse.key", httprule.ValueFault(key))
+	default:
+		s.encryption.Set(header, map[string]string{"kms": "aws:kms", "dsse-kms": "aws:kms:dsse"}[kind])
+		if key != "" {
+			s.encryption.Set(header+"-Aws-Kms-Key-Id", key)
+		}
 	}
 	return nil
+}
+
+func digest(content []byte) string {
+	sum := md5.Sum(content)
+	return base64.StdEncoding.EncodeToString(sum[:])
+}
+
+// UseKeys makes the service sign its requests with the login of an S3 client. An empty region is that of the client.
+func (s *Service) UseKeys(client *revision.Client, host connector.HostIdentity, name, region string) error {
+	var c clientconfig.S3
+	settings := connector.SettingsOf(client)
+	if err := settings.Read(&c); err != nil {
+		return err
+	}
+	return s.sign(settings, &c, host, name, cmp.Or(region, c.Region))
+}
+
+func (s *Service) sign(settings connector.Settings, c *clientconfig.S3, host connector.HostIdentity, name, region string) error {
+	keys := clientconfig.KeysGroup{AccessKeyID: c.AccessKeyID, SecretAccessKey: c.SecretAccessKey, SessionToken: c.SessionToken}
+	credentials, err := amazon.Credentials(settings, host, keys, c.RoleGroup)
+	if credentials == nil {
+		return cmp.Or(err, settings.Missing("access_key_id"))
+	}
+	region, err = amazon.Region(settings, region, s.Address.Hostname())
+	s.login = amazon.Signer(credentials, name, region)
+	return err
 }
 
 func (s *s3) target(at location.Location) *url.URL {
@@ -88,14 +109,14 @@ func (s *s3) target(at location.Location) *url.URL {
 }
 
 func (s *s3) Put(ctx context.Context, at location.Location, content []byte) error {
-	header, conditional := http.Header{"Content-Type": {"application/octet-stream"}}, !s.unconditional.Load()
+	// A bucket with Object Lock demands the digest.
+	header, conditional := http.Header{"Content-Type": {"application/octet-stream"}, "Content-Md5": {digest(content)}}, !s.unconditional.Load()
+	maps.Copy(header, s.encryption)
 	if conditional {
 		header.Set("If-None-Match", "*")
 	}
 	answered, _, err := s.Call(ctx, http.MethodPut, s.target(at), header, content)
 	switch {
-	case conditional && Refused(err, http.StatusPreconditionFailed):
-		return nil
 	case conditional && Refused(err, http.StatusNotImplemented):
 		s.unconditional.Store(true)
 		return s.Put(ctx, at, content)

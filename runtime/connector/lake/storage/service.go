@@ -2,11 +2,12 @@ package storage
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"net"
+	"maps"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -16,15 +17,13 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/runtime/connector"
-	"nervix/runtime/connector/clienttls"
+	"nervix/runtime/connector/remote"
 )
 
 const (
 	defaultTimeout = 30 * time.Second
 	// slowestUpload is in bytes a second. With one timeout for all sizes, a large object might never get through.
 	slowestUpload = 256 << 10
-	// idleTimeout is short, so that a request seldom crosses the close of a server that keeps connections for seconds.
-	idleTimeout = 4 * time.Second
 	// mostAnswer bounds the metadata of a table and a list of its manifests, and mostRefusal what is searched for a code.
 	mostAnswer, mostRefusal = 256 << 20, 16 << 10
 	// Uploads is the number of requests that a store is made for at a time.
@@ -34,52 +33,39 @@ const (
 // Service is an HTTP server that a client names.
 type Service struct {
 	Address *url.URL
+	// Header goes with every request, also with those for a token.
+	Header http.Header
 
 	// login completes a request, and forget is told when the server has not accepted that. Both may be nil.
-	login     func(request *http.Request, body []byte) error
-	forget    func()
-	name      string
-	timeout   time.Duration
-	transport *http.Transport
+	login   func(request *http.Request, body []byte) error
+	forget  func()
+	name    string
+	timeout time.Duration
+	web     remote.HTTPClient
 }
 
-// NewService reads the timeout and the TLS of a client. The address is that of a setting, or its default.
-func NewService(name string, settings connector.Settings, setting, address string) (s *Service, err error) {
-	s = &Service{name: name, timeout: defaultTimeout}
-	if s.Address, err = Address(settings, setting, address); err != nil {
-		return nil, err
-	}
-	if s.Address.Scheme == "http" && clienttls.Given(settings, clienttls.Standard) {
-		return nil, settings.Invalid(setting, "must start with https:// when TLS files are given")
-	}
-	if text := Text(settings, "timeout_ms"); text != "" {
-		milliseconds, err := strconv.ParseUint(text, 10, 31)
-		if err != nil || milliseconds == 0 {
-			return nil, settings.Invalid("timeout_ms", "must be a number from 1 to 2147483647")
-		}
-		s.timeout = time.Duration(milliseconds) * time.Millisecond
-	}
-	config, err := clienttls.Config(settings, clienttls.Standard)
+// NewService reads the TLS of a client. The address is that of a setting, or its default. The timeout may be 0.
+func NewService(name string, settings connector.Settings, setting, address string, timeout time.Duration) (*Service, error) {
+	checked, err := formOf(setting).Address(settings, strings.TrimRight(address, "/"))
 	if err != nil {
 		return nil, err
 	}
-	s.transport = &http.Transport{
-		Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: s.timeout}).DialContext, TLSClientConfig: config,
-		TLSHandshakeTimeout: s.timeout, IdleConnTimeout: idleTimeout, MaxIdleConnsPerHost: Uploads, MaxResponseHeaderBytes: 1 << 20,
-		WriteBufferSize: 64 << 10,
-	}
+	s := &Service{Address: checked.URL, Header: http.Header{}, name: name, timeout: cmp.Or(timeout, defaultTimeout)}
+	s.web = remote.NewHTTPClient(checked.TLS, s.timeout)
+	s.web.MaxIdleConnsPerHost, s.web.WriteBufferSize = Uploads, 64<<10
 	return s, nil
 }
 
 // Close ends the connections.
-func (s *Service) Close() { s.transport.CloseIdleConnections() }
+func (s *Service) Close() { s.web.CloseIdleConnections() }
 
 // Refusal is an answer that is no success.
 type Refusal struct {
 	Status int
 	// Code is the name that the service gives to the reason; it may be empty.
-	Code    string
-	service string
+	Code string
+	// region is that of a bucket of S3 which was asked for in another.
+	service, region string
 }
 
 func (r *Refusal) Error() string { return r.Unwrap().Error() }
@@ -89,6 +75,9 @@ func (r *Refusal) Unwrap() error {
 	status := strings.TrimSpace(strconv.Itoa(r.Status) + " " + http.StatusText(r.Status))
 	if r.Code != "" {
 		status += " (" + r.Code + ")"
+	}
+	if r.region != "" {
+		status += ", because the bucket lies in " + r.region + "; give the client that region"
 	}
 	return &failure.StorageRefusal{Service: r.service, Status: status}
 }
@@ -102,11 +91,16 @@ func Refused(err error, status int) bool {
 // code finds the reason in an answer of S3 or Azure, of GCS, of a catalogue or of a login.
 var code = regexp.MustCompile(`(?:<Code>|"(?:reason|type|error)" *: *")([A-Za-z_]{1,64})["<]`)
 
+var regionName = regexp.MustCompile(`^[\w-]{1,63}$`)
+
 func refusalOf(service string, answer *http.Response) error {
 	r := &Refusal{Status: answer.StatusCode, service: service}
 	body, _ := io.ReadAll(io.LimitReader(answer.Body, mostRefusal)) // the status says enough
 	if found := code.FindSubmatch(body); found != nil {
 		r.Code = string(found[1])
+	}
+	if r.Status/100 == 3 || r.Code == "AuthorizationHeaderMalformed" {
+		r.region = regionName.FindString(answer.Header.Get("X-Amz-Bucket-Region"))
 	}
 	return r
 }
@@ -133,16 +127,15 @@ func (s *Service) call(ctx context.Context, method string, target *url.URL, head
 	if err != nil {
 		return nil, nil, errors.New("the address of " + s.name + " is not valid") // the error would show its query
 	}
-	if header != nil {
-		request.Header = header.Clone()
-	}
+	maps.Copy(request.Header, header)
+	maps.Copy(request.Header, s.Header)
 	request.Header.Set("User-Agent", "nervix")
 	if s.login != nil {
 		if err := s.login(request, body); err != nil {
 			return nil, nil, err
 		}
 	}
-	answer, err := s.transport.RoundTrip(request)
+	answer, err := s.web.Do(request)
 	if err != nil {
 		return nil, nil, err
 	}

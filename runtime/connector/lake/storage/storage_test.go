@@ -10,9 +10,11 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 
@@ -30,19 +32,20 @@ var (
 	place   = location.Location{Bucket: "lake", Key: "a/k=%2F b+ä/c"}
 )
 
-func remote(t *testing.T, client *revision.Client) Remote {
-	store, err := OpenRemote(client, place)
+func opened(t *testing.T, client *revision.Client) Remote {
+	store, err := OpenRemote(client, place, nil)
 	require.NoError(t, err)
 	t.Cleanup(store.Close)
 	return store
 }
 
-// keepsTheFirst shows that a repetition succeeds and changes nothing.
+// keepsTheFirst shows that a name that exists takes no other content.
 func keepsTheFirst(t *testing.T, store Remote, at location.Location) {
 	_, err := store.Get(t.Context(), at)
 	require.True(t, Refused(err, http.StatusNotFound), "%v", err)
 	require.NoError(t, store.Put(t.Context(), at, []byte("first")))
-	require.NoError(t, store.Put(t.Context(), at, []byte("second")))
+	require.Error(t, Write(t.Context(), store, at, []byte("second"), new(sync.Map)))
+	require.NoError(t, Write(t.Context(), store, at, []byte("first"), new(sync.Map)))
 	content, err := store.Get(t.Context(), at)
 	require.NoError(t, err)
 	require.Equal(t, "first", string(content))
@@ -54,9 +57,9 @@ func TestTLSWithACertificateOfTheClient(t *testing.T) {
 	require.NoError(t, err)
 	for _, system := range systems {
 		cloud := laketest.NewCloud(t, secure)
-		require.ErrorContains(t, remote(t, cloud.Client(system)).Put(t.Context(), place, nil), "unknown authority")
-		require.Error(t, remote(t, cloud.Client(system, "tls_ca_file", mine+"/ca.crt")).Put(t.Context(), place, nil))
-		keepsTheFirst(t, remote(t, cloud.Client(system, "tls_ca_file", mine+"/ca.crt", "tls_cert_file", mine+"/tls.crt", "tls_key_file", mine+"/tls.key")), place)
+		require.ErrorContains(t, opened(t, cloud.Client(system)).Put(t.Context(), place, nil), "unknown authority")
+		require.Error(t, opened(t, cloud.Client(system, "tls_ca_file", mine+"/ca.crt")).Put(t.Context(), place, nil))
+		keepsTheFirst(t, opened(t, cloud.Client(system, "tls_ca_file", mine+"/ca.crt", "tls_cert_file", mine+"/tls.crt", "tls_key_file", mine+"/tls.key")), place)
 		require.Contains(t, cloud.Objects(""), place.Key)
 	}
 }
@@ -64,13 +67,14 @@ func TestTLSWithACertificateOfTheClient(t *testing.T) {
 func TestOnlyTheStoresOwnConfirmationCounts(t *testing.T) {
 	for _, system := range systems {
 		cloud := laketest.NewCloud(t, nil)
-		store := remote(t, cloud.Client(system))
+		store := opened(t, cloud.Client(system))
 		for want, fault := range map[string]laketest.Fault{
 			`status 503 Service Unavailable \(SlowDown\)$`: laketest.Refuse(503, "<Error><Code>SlowDown</Code><Message>private</Message></Error>"),
 			`status 403 Forbidden \(quotaExceeded\)$`:      laketest.Refuse(403, `{"error":{"message":"private","errors":[{"reason":"quotaExceeded"}]}}`),
 			`status 409 Conflict$`:                         laketest.Refuse(409, "<Code>private words</Code>"),
 			`has no ETag$|does not name the stored`:        laketest.Refuse(200, "private"),
-			`status 307 Temporary Redirect$`: func(w http.ResponseWriter, r *http.Request, _ http.HandlerFunc) {
+			`status 307 Temporary Redirect, because the bucket lies in eu-west-1;`: func(w http.ResponseWriter, r *http.Request, _ http.HandlerFunc) {
+				w.Header().Set("X-Amz-Bucket-Region", "eu-west-1")
 				http.Redirect(w, r, cloud.URL+"/private", http.StatusTemporaryRedirect)
 			},
 		} {
@@ -80,7 +84,7 @@ func TestOnlyTheStoresOwnConfirmationCounts(t *testing.T) {
 			require.NotContains(t, err.Error(), "private")
 		}
 		thaw := cloud.Freeze()
-		err := remote(t, cloud.Client(system, "timeout_ms", "20")).Put(t.Context(), place, []byte("a"))
+		err := opened(t, cloud.Client(system, "timeout_ms", "20")).Put(t.Context(), place, []byte("a"))
 		thaw()
 		require.Regexp(t, "did not answer within 20ms|timeout", err)
 	}
@@ -95,17 +99,36 @@ func TestAStoreWithoutConditionalWrites(t *testing.T) {
 		}
 		serve(w, r)
 	})
-	require.NoError(t, remote(t, cloud.Client("S3")).Put(t.Context(), place, []byte("a")))
+	require.NoError(t, opened(t, cloud.Client("S3")).Put(t.Context(), place, []byte("a")))
 	require.Len(t, cloud.Objects(""), 1)
 }
 
 func TestAddressesWithoutAnEndpoint(t *testing.T) {
 	cloud := laketest.NewCloud(t, nil)
-	amazon := remote(t, cloud.Client("S3", "endpoint", "", "s3.region", "eu-west-1")).(*s3)
+	amazon := opened(t, cloud.Client("S3", "endpoint", "", "s3.region", "eu-west-1")).(*s3)
 	require.Equal(t, "https://lake.s3.eu-west-1.amazonaws.com/a", amazon.target(location.Location{Bucket: "lake", Key: "a"}).String())
 	require.Equal(t, "https://s3.eu-west-1.amazonaws.com/my.lake/a", amazon.target(location.Location{Bucket: "my.lake", Key: "a"}).String())
-	require.Equal(t, "https://storage.googleapis.com", remote(t, cloud.Client("GCS", "service_path", "")).(gcs).Address.String())
-	require.Equal(t, "https://account.blob.core.windows.net", remote(t, cloud.Client("AZURE_BLOB", "endpoint", "")).(azure).Address.String())
+	require.Equal(t, "https://storage.googleapis.com", opened(t, cloud.Client("GCS", "service_path", "")).(gcs).Address.String())
+	require.Equal(t, "https://account.blob.core.windows.net", opened(t, cloud.Client("AZURE_BLOB", "endpoint", "")).(azure).Address.String())
+	below, _ := location.Parse("AZURE_BLOB", "abfss://c@onelake.dfs.fabric.microsoft.com/a")
+	fabric, err := OpenRemote(cloud.Client("AZURE_BLOB", "endpoint", ""), below, nil)
+	require.NoError(t, err)
+	require.Equal(t, "https://onelake.blob.fabric.microsoft.com", fabric.(azure).Address.String())
+}
+
+func TestHeadersThatBucketsDemand(t *testing.T) {
+	const sse, key = "X-Amz-Server-Side-Encryption", "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA="
+	for kind, want := range map[string]http.Header{
+		"none": {"Content-Md5": {"DMF1ucDxtqgxw5niaXcmYQ=="}}, "s3": {sse: {"AES256"}}, "KMS": {sse: {"aws:kms"}, sse + "-Aws-Kms-Key-Id": {key}},
+		"custom": {sse + "-Customer-Algorithm": {"AES256"}, sse + "-Customer-Key": {key}, sse + "-Customer-Key-Md5": {"cLyPS3KoaSFGi/joRB3OUQ=="}},
+	} {
+		cloud := laketest.NewCloud(t, nil)
+		cloud.Play(func(w http.ResponseWriter, r *http.Request, serve http.HandlerFunc) {
+			assert.Subset(t, r.Header, want)
+			serve(w, r)
+		})
+		require.NoError(t, opened(t, cloud.Client("S3", "s3.sse.type", kind, "s3.sse.key", key)).Put(t.Context(), place, []byte("a")))
+	}
 }
 
 func serviceAccount(t *testing.T, kind, login string) string {
@@ -153,14 +176,14 @@ func TestLogins(t *testing.T) {
 		},
 	} {
 		tokens.Store(0)
-		store := remote(t, c.client)
+		store := opened(t, c.client)
 		for range 2 { // with the same token
-			require.NoError(t, store.Put(t.Context(), place, []byte("a")))
+			require.NoError(t, store.Put(t.Context(), place.Below(rand.Text()), []byte("a")))
 			require.Regexp(t, c.want, seen.Load())
 		}
 	}
 
-	store := remote(t, cloud.Client("GCS", "token", "", "credentials_json", account))
+	store := opened(t, cloud.Client("GCS", "token", "", "credentials_json", account))
 	require.NoError(t, store.Put(t.Context(), place, nil))
 	cloud.Play(laketest.Refuse(http.StatusUnauthorized, `{"error":"invalid_grant","error_description":"private"}`))
 	require.EqualError(t, store.Put(t.Context(), place, nil), "GCS answered with status 401 Unauthorized (invalid_grant)")

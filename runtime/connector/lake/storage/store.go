@@ -1,24 +1,25 @@
 package storage
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"net/http"
 	"net/url"
 	"slices"
-	"strconv"
 	"strings"
+	"sync"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/remote"
 	"nervix/runtime/net/location"
 )
 
 // Store is the storage of one client. It is safe for concurrent use.
 type Store interface {
-	// Put makes an object appear whole, or not at all. Names are never used twice, so an object that exists stems from
-	// an earlier attempt, and counts as success. After an error the content may still be read.
+	// Put makes an object appear whole, or not at all. It may refuse a name that exists. After an error the content may still be read.
 	Put(ctx context.Context, at location.Location, content []byte) error
 	Close()
 }
@@ -27,6 +28,30 @@ type Store interface {
 type Remote interface {
 	Store
 	Get(ctx context.Context, at location.Location) ([]byte, error)
+}
+
+// taken are the codes with which S3, GCS and Azure refuse a name that exists. Policies refuse with the same statuses.
+var taken = []string{"PreconditionFailed", "conditionNotMet", "BlobAlreadyExists", "ConditionNotMet", "UnauthorizedBlobOverwrite"}
+
+// Write is a Put that may be repeated. sent notes the names that attempts may have stored: only such a name can exist already.
+// Any other failed condition counts only if the content can be read back, as when a gateway has repeated the request.
+func Write(ctx context.Context, store Store, at location.Location, content []byte, sent *sync.Map) error {
+	err := store.Put(ctx, at, content)
+	refusal, refused := errors.AsType[*Refusal](err)
+	if !refused || refusal.Status >= http.StatusInternalServerError {
+		sent.Store(at, true)
+		return err
+	}
+	exists := slices.Contains(taken, refusal.Code)
+	if _, earlier := sent.Load(at); earlier && exists {
+		return nil
+	}
+	if exists || refusal.Status == http.StatusPreconditionFailed {
+		if stored, unread := store.(Remote).Get(ctx, at); unread == nil && bytes.Equal(stored, content) {
+			return nil
+		}
+	}
+	return err
 }
 
 // Locate reads a location for a client. It fails with failure.UnfitLocation.
@@ -39,28 +64,28 @@ func Locate(client *revision.Client, text string) (location.Location, error) {
 }
 
 // Open prepares the storage of a client for objects below a place, without a connection. A FOLDER must lie within one of folders.
-func Open(client *revision.Client, below location.Location, folders []string) (Store, error) {
+func Open(client *revision.Client, below location.Location, host connector.HostIdentity, folders []string) (Store, error) {
 	if client.System == "FOLDER" {
 		return openFolder(connector.SettingsOf(client), below, folders)
 	}
-	return OpenRemote(client, below)
+	return OpenRemote(client, below, host)
 }
 
 // OpenRemote is Open for S3, GCS and AZURE_BLOB.
-func OpenRemote(client *revision.Client, below location.Location) (Remote, error) {
-	switch client.System {
+func OpenRemote(client *revision.Client, below location.Location, host connector.HostIdentity) (Remote, error) {
+	switch settings := connector.SettingsOf(client); client.System {
 	case "GCS":
-		return openGCS(spelled(client, "gcs."))
+		return openGCS(settings, host)
 	case "AZURE_BLOB":
-		return openAzure(spelled(client, "azure.", "adls."), below)
+		return openAzure(settings, below, host)
 	default:
-		return openS3(spelled(client, "s3."))
+		return openS3(settings, host)
 	}
 }
 
 // Check judges the settings of a client for any location and any server.
 func Check(client *revision.Client) error {
-	_, err := Open(client, location.Location{Account: "any"}, []string{"/"})
+	_, err := Open(client, location.Location{Account: "any"}, nil, []string{"/"})
 	return err
 }
 
@@ -69,7 +94,7 @@ func LacksAccount(client *revision.Client, below location.Location) bool {
 	if client.System != "AZURE_BLOB" || Check(client) != nil {
 		return false
 	}
-	_, err := OpenRemote(client, below)
+	_, err := OpenRemote(client, below, nil)
 	return errors.Is(err, failure.CodeConnectorSettingMissing)
 }
 
@@ -89,45 +114,12 @@ func Reach(ctx context.Context, store Store, below location.Location) error {
 	return err
 }
 
-// spelled reads settings that may have a prefix, and dashes for underscores.
-func spelled(client *revision.Client, prefixes ...string) connector.Settings {
-	plain := revision.Client{Name: client.Name, Settings: slices.Clone(client.Settings)}
-	for i, setting := range plain.Settings {
-		key := strings.ToLower(setting.Key)
-		for _, prefix := range prefixes {
-			key = strings.TrimPrefix(key, prefix)
-		}
-		if key = strings.ReplaceAll(key, "-", "_"); !strings.HasPrefix(key, "tls_") && key != "timeout_ms" {
-			plain.Settings[i].Key = key
-		}
-	}
-	return connector.SettingsOf(&plain)
-}
-
-// Text returns a setting without blanks around it.
-func Text(settings connector.Settings, name string) string {
-	return strings.TrimSpace(settings.Get(name))
-}
-
-// Flag reads true or false.
-func Flag(settings connector.Settings, name string, absent bool) (bool, error) {
-	if Text(settings, name) == "" {
-		return absent, nil
-	}
-	value, err := strconv.ParseBool(strings.ToLower(Text(settings, name)))
-	if err != nil {
-		return false, settings.Invalid(name, "must be true or false")
-	}
-	return value, nil
-}
-
-// Address reads the URL that a setting gives. Its path has no slash at the end.
-func Address(settings connector.Settings, name, text string) (*url.URL, error) {
-	address, err := url.Parse(strings.TrimRight(text, "/"))
-	if err != nil || address.Hostname() == "" || address.Scheme != "http" && address.Scheme != "https" || address.User != nil || address.RawQuery != "" {
-		return nil, settings.Invalid(name, "must be a URL that starts with http:// or https://, without a login or a query")
-	}
-	return address, nil
+// formOf is that of a URL which gets further levels.
+func formOf(setting string) remote.Form {
+	form := remote.HTTP(setting)
+	form.Example = "https://host/path, without a login or a query"
+	form.Fits = func(address *url.URL) bool { return address.User == nil && address.RawQuery == "" }
+	return form
 }
 
 // Escape encodes all but the unreserved characters of RFC 3986, which is the form that signatures are made of.

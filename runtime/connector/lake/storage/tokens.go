@@ -2,6 +2,7 @@ package storage
 
 import (
 	"context"
+	"maps"
 	"net/http"
 	"net/url"
 	"sync"
@@ -13,22 +14,34 @@ import (
 	"nervix/runtime/net/httprule"
 )
 
-// UseToken makes the service send the bearer token of a setting.
-func (s *Service) UseToken(settings connector.Settings, setting string) error {
-	token := Text(settings, setting)
+// BesideALogin is the fault of host_identity in a client that has another login.
+const BesideALogin = "cannot stand beside another login"
+
+// UseToken makes the service send the bearer token of the setting token.
+func (s *Service) UseToken(settings connector.Settings, token string) error {
 	if fault := httprule.ValueFault(token); fault != "" {
-		return settings.Invalid(setting, fault)
+		return settings.Invalid("token", fault)
 	}
-	s.login = func(request *http.Request, _ []byte) error {
-		request.Header.Set("Authorization", "Bearer "+token)
-		return nil
-	}
+	s.useBearer(func(context.Context, *url.URL) (string, error) { return token, nil })
 	return nil
 }
 
-// UseCredentials makes the service fetch its tokens with the credentials of an OAuth 2 client.
-func (s *Service) UseCredentials(address *url.URL, id, secret string, scopes ...string) {
-	config := clientcredentials.Config{ClientID: id, ClientSecret: secret, TokenURL: address.String(), Scopes: scopes, AuthStyle: oauth2.AuthStyleInParams}
+// UseGoogle makes the service send the token that the host has of Google.
+func (s *Service) UseGoogle(host connector.HostIdentity) {
+	s.useBearer(func(ctx context.Context, to *url.URL) (string, error) { return host.Google(ctx, to) })
+}
+
+func (s *Service) useBearer(tokenFor func(context.Context, *url.URL) (string, error)) {
+	s.login = func(request *http.Request, _ []byte) error {
+		token, err := tokenFor(request.Context(), request.URL)
+		request.Header.Set("Authorization", "Bearer "+token)
+		return err
+	}
+}
+
+// UseCredentials makes the service fetch its tokens with the credentials of an OAuth 2 client. The parameters have the scope.
+func (s *Service) UseCredentials(address *url.URL, id, secret string, parameters url.Values) {
+	config := clientcredentials.Config{ClientID: id, ClientSecret: secret, TokenURL: address.String(), EndpointParams: parameters, AuthStyle: oauth2.AuthStyleInParams}
 	s.fetchTokens(config.Token)
 }
 
@@ -64,7 +77,10 @@ type bound struct {
 }
 
 func (b *bound) RoundTrip(request *http.Request) (answer *http.Response, err error) {
-	if answer, b.err = b.service.transport.RoundTrip(request.WithContext(b.ctx)); b.err == nil && answer.StatusCode/100 != 2 {
+	own := request.WithContext(b.ctx)
+	own.Header = b.service.Header.Clone()
+	maps.Copy(own.Header, request.Header)
+	if answer, b.err = b.service.web.Do(own); b.err == nil && answer.StatusCode/100 != 2 {
 		b.err = refusalOf("the login of "+b.service.name, answer)
 		_ = answer.Body.Close()
 		return nil, b.err
