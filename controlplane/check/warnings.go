@@ -60,6 +60,9 @@ func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 	if window, is := m.(*model.WindowProcessor); is {
 		all = append(all, emptyAggregates(graph, window)...)
 	}
+	if stored, _ := graph.Find(m.ModelKey()); stored != nil && m.ModelKey().Kind == model.KindIngestor {
+		all = append(all, PaceWarnings(graph, stored.(*model.Ingestor))...) // it may have kept a mode that the statement leaves out
+	}
 	if function, is := m.(*model.UDF); is && function.Body == nil {
 		all = append(all, script.Warnings(function)...)
 	}

@@ -100,8 +100,14 @@ func (s *Server) ask(ctx context.Context, subject message.Subject) []inspect.Rea
 	return slices.DeleteFunc(readings, func(r inspect.Reading) bool { return r.Readings == nil })
 }
 
-func (s *Server) answerReadings(ctx context.Context, _ interconnect.Peer, subject *message.Subject) (*message.Readings, error) {
-	return s.readings(ctx, *subject)
+func (s *Server) answerReadings(ctx context.Context, from interconnect.Peer, subject *message.Subject) (*message.Readings, error) {
+	answer, err := s.readings(ctx, *subject)
+	for i := 0; !from.SameBuild && err == nil && i < len(answer.Nodes); i++ {
+		if a := answer.Nodes[i].Activity; a != nil {
+			a.Awaiting = 0 // A node of release 3 would refuse the answer.
+		}
+	}
+	return answer, err
 }
 
 // readings returns what this node knows of a subject.

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"nervix/controlplane/check"
 	"nervix/generated/connector"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -32,6 +33,13 @@ func (d *description) ingestor(m *model.Ingestor) {
 	d.connection(local)
 	d.transport(use, m.Source)
 	d.assignment(use, m.Source, local.Assignment)
+	var warnings []string
+	for _, warning := range failure.Project(errors.Join(check.PaceWarnings(d.subject.Graph, m)...)) {
+		warnings = append(warnings, warning.Message, warning.Hint)
+	}
+	if len(warnings) > 0 {
+		d.line("mode warning", strings.Join(warnings, "; "))
+	}
 	d.metrics(local)
 }
 

@@ -98,6 +98,9 @@ func TrafficTable(d *document.Traffic) wire.Result {
 		if c := p.Connection; c != nil && !c.Ready && note == nil {
 			note = append(note, "it tries again: "+c.Error)
 		}
+		if p.Awaiting >= 0.5 {
+			note = append(note, fmt.Sprintf("its source waits for acknowledgements %.0f %% of the time", 100*p.Awaiting))
+		}
 		var in, out, failed, retained, queue string
 		if f := p.Figures; f != nil {
 			in, out, failed = fmt.Sprint(f.RowsIn), fmt.Sprint(f.RowsOut), fmt.Sprint(f.MessageErrors+f.GeneralErrors)

@@ -256,6 +256,9 @@ type PartTraffic struct {
 	// Held: what keeps records out of an ingestor: entity_pause, domain_pause, handoff or
 	// memory_pressure.
 	Held List[string] `json:"held"`
+	// Awaiting: the share of about the last second in which the source of an ingestor took no records
+	// because it waited for acknowledgements.
+	Awaiting float64 `json:"awaiting,omitempty"`
 }
 
 // Figures: the counters and levels of a part on all nodes that answered.

@@ -853,6 +853,151 @@ func (f *OptionalKey) Locate(place Place) {
 	f.Place = place
 }
 
+// NarrowSource reports: a warning: a source waits for each small commit or transaction before it
+// reads on.
+//
+// Code narrow_source, class Validation.
+type NarrowSource struct {
+	Mode    string
+	Unit    string
+	Emitter string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *NarrowSource) Message() string {
+	return f.Mode + " makes the graph crawl, because it lets only few records into each " + f.Unit + " of emitter '" + f.Emitter + "'"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *NarrowSource) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives narrow_source.
+func (f *NarrowSource) Code() Code {
+	return CodeNarrowSource
+}
+
+// Class gives Validation.
+func (f *NarrowSource) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *NarrowSource) Hint() string {
+	return "write MODE ACK PARALLEL, without a MAX"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *NarrowSource) Fields() []Field {
+	return []Field{
+		{"Mode", f.Mode},
+		{"Unit", f.Unit},
+		{"Emitter", f.Emitter},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *NarrowSource) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *NarrowSource) Is(target error) bool {
+	return target == CodeNarrowSource || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *NarrowSource) WithCause(cause error) *NarrowSource {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *NarrowSource) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *NarrowSource) Locate(place Place) {
+	f.Place = place
+}
+
+// LateCommit reports: a warning: an endpoint must answer before the commit of its rows is due.
+//
+// Code late_commit, class Validation.
+type LateCommit struct {
+	Interval string
+	Emitter  string
+	Timeout  string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *LateCommit) Message() string {
+	return "COMMIT EACH " + f.Interval + " of emitter '" + f.Emitter + "' comes later than ACK TIMEOUT " + f.Timeout + ", so commits begin early, and a post gets 503 if one takes half of that time"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *LateCommit) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives late_commit.
+func (f *LateCommit) Code() Code {
+	return CodeLateCommit
+}
+
+// Class gives Validation.
+func (f *LateCommit) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *LateCommit) Hint() string {
+	return "raise ACK TIMEOUT to twice the interval, or commit more often"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *LateCommit) Fields() []Field {
+	return []Field{
+		{"Interval", f.Interval},
+		{"Emitter", f.Emitter},
+		{"Timeout", f.Timeout},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *LateCommit) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *LateCommit) Is(target error) bool {
+	return target == CodeLateCommit || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *LateCommit) WithCause(cause error) *LateCommit {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *LateCommit) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *LateCommit) Locate(place Place) {
+	f.Place = place
+}
+
 // UnfitClient reports: a source or sink needs something of the settings of its client.
 //
 // Code unfit_client, class Validation.

@@ -181,6 +181,8 @@ const (
 	CodeEmptyRows              Code = "empty_rows"
 	CodeEmptyKey               Code = "empty_key"
 	CodeOptionalKey            Code = "optional_key"
+	CodeNarrowSource           Code = "narrow_source"
+	CodeLateCommit             Code = "late_commit"
 	CodeUnfitClient            Code = "unfit_client"
 	CodeUnfitEntity            Code = "unfit_entity"
 	CodeUnfitRequest           Code = "unfit_request"
@@ -2322,6 +2324,30 @@ func All() []Description {
 			Name:    "OptionalKey",
 			New: func() Failure {
 				return &OptionalKey{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeNarrowSource,
+			Hint:    "write MODE ACK PARALLEL, without a MAX",
+			Meaning: "A warning: a source waits for each small commit or transaction before it reads on.",
+			Message: "{Mode} makes the graph crawl, because it lets only few records into each {Unit} of emitter '{Emitter}'",
+			Name:    "NarrowSource",
+			New: func() Failure {
+				return &NarrowSource{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeLateCommit,
+			Hint:    "raise ACK TIMEOUT to twice the interval, or commit more often",
+			Meaning: "A warning: an endpoint must answer before the commit of its rows is due.",
+			Message: "COMMIT EACH {Interval} of emitter '{Emitter}' comes later than ACK TIMEOUT {Timeout}, so commits begin early, and a post gets 503 if one takes half of that time",
+			Name:    "LateCommit",
+			New: func() Failure {
+				return &LateCommit{}
 			},
 		},
 		{

@@ -323,6 +323,7 @@ func (v *ReportAnswer) Clone() *ReportAnswer {
 	for i := range c.Abandoned {
 		c.Abandoned[i] = *v.Abandoned[i].Clone()
 	}
+	c.Hurried = append(v.Hurried[:0:0], v.Hurried...)
 	return &c
 }
 

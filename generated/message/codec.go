@@ -444,9 +444,19 @@ func (v *Report) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *ReportAnswer) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 1)
+	if len(v.Hurried) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ReportAnswer) Encode() ([]byte, error) {
-	e := canonical.NewEncoder("ReportAnswer", canonical.SizeOf(0, 1))
+	e := canonical.NewEncoder("ReportAnswer", v.WireSize())
 	ReportAnswerToWire(e, v)
 	return e.Finish()
 }
@@ -1222,6 +1232,16 @@ func DecodeApplied(data []byte) (*Applied, error) {
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Applied) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Activity) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 6)
+	if v.Awaiting != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.

@@ -296,7 +296,8 @@ func (a *ReportAnswer) Equal(b *ReportAnswer) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return equalMessageAbandonedRowsLists(a.Abandoned, b.Abandoned)
+	return equalMessageAbandonedRowsLists(a.Abandoned, b.Abandoned) &&
+		equalUint64Lists(a.Hurried, b.Hurried)
 }
 
 // Equal compares all fields deeply.
@@ -930,7 +931,8 @@ func (a *Activity) Equal(b *Activity) bool {
 		a.Connection.Equal(b.Connection) &&
 		a.Unattended == b.Unattended &&
 		a.Stalled == b.Stalled &&
-		a.Subscribed == b.Subscribed
+		a.Subscribed == b.Subscribed &&
+		a.Awaiting == b.Awaiting
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "c39a38d56389398354d4e1bbd3130bdd4bf284c91ceafa21257cf5c93fc28629"
+const Fingerprint = "f0c1c1db7beec31375887075330e6335b232f8a9f32bfec9d0ba01564b689e10"

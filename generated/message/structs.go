@@ -285,6 +285,8 @@ type AbandonedRows struct {
 type ReportAnswer struct {
 	// Abandoned: Of the batches that are held.
 	Abandoned []AbandonedRows
+	// Hurried: The registrations whose rows are to wait for no flush or commit any more.
+	Hurried []uint64
 }
 
 // Interests: All relays that sessions of a process subscribe to.
@@ -979,6 +981,9 @@ type Activity struct {
 	Stalled string
 	// Subscribed: Of a relay: the batches in the fullest queue of a BLOCKING subscription.
 	Subscribed uint64
+	// Awaiting: Of an ingestor: the percentage of the recent time in which its source has only waited
+	// for acknowledgements.
+	Awaiting uint8
 }
 
 // TimeReading: The time of a task in one occupation.

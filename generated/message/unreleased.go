@@ -4,6 +4,15 @@ package message
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *ReportAnswer) Unreleased() string {
+	if len(v.Hurried) > 0 {
+		return "ReportAnswer.Hurried"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Pause) Unreleased() string {
 	if v.Reset != "" {
 		return "Pause.Reset"
@@ -31,6 +40,37 @@ func (v *Order) Unreleased() string {
 func (v *Compliance) Unreleased() string {
 	if v.Compiling {
 		return "Compliance.Compiling"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *NodeReading) Unreleased() string {
+	if v.Activity != nil {
+		if name := v.Activity.Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Readings) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Activity) Unreleased() string {
+	if v.Awaiting != 0 {
+		return "Activity.Awaiting"
 	}
 	return ""
 }

@@ -550,6 +550,7 @@ func ReportAnswerToWire(e *canonical.Encoder, v *ReportAnswer) {
 			AbandonedRowsToWire(e, &v.Abandoned[i])
 		}
 	}
+	e.Uint64List("hurried", 1, v.Hurried)
 }
 
 // ReportAnswerFromWire reads the wire form of the record.
@@ -560,6 +561,7 @@ func ReportAnswerFromWire(d *canonical.Decoder, v *ReportAnswer) {
 			AbandonedRowsFromWire(d, &v.Abandoned[i])
 		}
 	}
+	v.Hurried = d.Uint64List("hurried", 1)
 }
 
 // InterestsToWire fills the wire form of the record.
@@ -1060,7 +1062,7 @@ func NodeReadingToWire(e *canonical.Encoder, v *NodeReading) {
 		}
 	}
 	e.Uint64(32, v.Waiting)
-	if v.Activity != nil && e.Enter("activity", 2, canonical.SizeOf(2, 6)) {
+	if v.Activity != nil && e.Enter("activity", 2, v.Activity.WireSize()) {
 		ActivityToWire(e, v.Activity)
 		e.Leave()
 	}
@@ -1754,6 +1756,7 @@ func ActivityToWire(e *canonical.Encoder, v *Activity) {
 	e.Bool(0, v.Unattended)
 	e.Text("stalled", 5, v.Stalled)
 	e.Uint64(8, v.Subscribed)
+	e.Uint8(1, v.Awaiting)
 }
 
 // ActivityFromWire reads the wire form of the record.
@@ -1780,6 +1783,7 @@ func ActivityFromWire(d *canonical.Decoder, v *Activity) {
 	v.Unattended = d.Bool(0)
 	v.Stalled = d.Text("stalled", 5)
 	v.Subscribed = d.Uint64(8)
+	v.Awaiting = d.Uint8(1)
 }
 
 // TimeReadingToWire fills the wire form of the record.

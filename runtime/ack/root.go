@@ -44,8 +44,14 @@ type Root struct {
 
 	failed atomic.Bool // some record has failed, so that errors is worth a look
 
+	// window counts the attempt with its weight; nil for none. hurried is set under the lock.
+	window  *Window
+	weight  int64
+	hurried atomic.Bool
+
 	mu       sync.Mutex
 	errors   map[int]error
+	waiters  []*waiter     // of the holders that Hurry must tell
 	finished bool          // every record is settled
 	done     chan struct{} // closed when finished; nil while nobody waits
 }
@@ -242,6 +248,9 @@ func (r *Root) fail(i int, err error) bool {
 }
 
 func (r *Root) finish() {
+	if r.window != nil {
+		r.window.remove(r)
+	}
 	if r.tracker != nil && r.Failed() && !r.counter {
 		r.tracker.failures.Add(1)
 	}

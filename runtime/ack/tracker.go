@@ -47,6 +47,15 @@ func (t *Tracker) Alive() {
 	}
 }
 
+// Hurry hurries every open root.
+func (t *Tracker) Hurry() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for root := range t.open {
+		root.Hurry()
+	}
+}
+
 // Abandon fails every open record, such as those retained by state when a domain stops.
 func (t *Tracker) Abandon(err error) {
 	t.mu.Lock()

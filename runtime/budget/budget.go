@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"log/slog"
+	"math"
 	"runtime/debug"
 	"slices"
 	"sync"
@@ -95,6 +96,14 @@ func (b *Budget) Limit() int64 { return b.config.Limit }
 
 // Used is the memory that counts against the limit, in bytes.
 func (b *Budget) Used() int64 { return b.used(false) }
+
+// Free is the memory that is left below the high watermark, in bytes. It has no end for a nil Budget.
+func (b *Budget) Free() int64 {
+	if b == nil {
+		return math.MaxInt64
+	}
+	return b.config.High - b.Used()
+}
 
 // LimitCollector makes the collector of the process work harder near a limit, which the memory of guests lowers.
 func (b *Budget) LimitCollector(limit int64) {

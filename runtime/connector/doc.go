@@ -21,7 +21,8 @@
 //   - Status reports the connection of a source.
 //   - Notices takes the gaps that a source learns of, and warnings about a connection that works.
 //   - Sessions remembers what a source has left at its system, so that a change can end it.
-//   - GroupBounds, AdmitSuspended and AdmitAcknowledged serve a source whose system keeps the records.
+//   - GroupBounds, AdmitSuspended and Settle serve a source whose system keeps the records.
+//   - Flights keep it reading while records wait for a commit, and hurry that commit when it can admit no more.
 //   - Holdback applies ON QUIESCE for a source whose system does not, and Backlog passes its rest to a successor.
 //   - Package pushed is the whole source of a system that pushes messages, but for its protocol.
 //   - Window bounds the unconfirmed records of a sink, and Chunk those of one request.

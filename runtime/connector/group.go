@@ -22,18 +22,8 @@ func GroupBounds(delivery revision.Delivery) (records int, wait time.Duration) {
 	return windowSize(delivery), time.Duration(delivery.BatchTimeout)
 }
 
-// AdmitAcknowledged admits a group, waits out holds and returns an attempt in which every record has an outcome.
-// Records that are open after the timeout or at the end of the context have failed. The others keep their
-// outcomes, so a source that ends can still acknowledge what succeeded. With an error nothing was admitted.
-func AdmitAcknowledged(ctx context.Context, admission Admission, payloads Payloads, timeout time.Duration) (Attempt, error) {
-	attempt, err := AdmitSuspended(ctx, admission, payloads)
-	if err != nil {
-		return nil, err
-	}
-	return attempt, Settle(ctx, attempt, timeout)
-}
-
-// Settle returns when every record of an attempt has an outcome, as AdmitAcknowledged describes.
+// Settle returns when every record of an attempt has an outcome. Records that are open after the timeout or at the end of
+// the context have failed. The others keep their outcomes, so a source that ends can still acknowledge what succeeded.
 func Settle(ctx context.Context, attempt Attempt, timeout time.Duration) error {
 	if attempt == nil {
 		return &failure.Internal{Detail: "an acknowledged admission gave no attempt"}

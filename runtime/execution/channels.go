@@ -109,7 +109,14 @@ func (d *Domain) run(tasks []*node.Task) {
 }
 
 // link tells the tasks what lies upstream and downstream of them.
-func (s *Snapshot) link() { node.Link(slices.Concat(s.Tasks, s.channels.all())) }
+func (s *Snapshot) link() {
+	node.Link(slices.Concat(s.Tasks, s.channels.all()))
+	for _, f := range s.layout.flows {
+		if found, runs := s.byID[f.identity]; runs && f.identity.Kind == revision.NodeKindIngestor {
+			found.task.Expect(s.layout.waitAhead(f))
+		}
+	}
+}
 
 // route lets the producers of every relay reach its owner.
 func (d *Domain) route(s *Snapshot) {

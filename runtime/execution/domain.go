@@ -258,6 +258,9 @@ const (
 func (d *Domain) keepAlive(ctx context.Context) {
 	for reviewed := uint64(0); d.tracker.AwaitWork(ctx, reviewed) && clock.Sleep(ctx, aliveCadence); {
 		d.tracker.Alive()
+		if budget := d.config.Budget; budget != nil && budget.Pressed() {
+			d.tracker.Hurry() // no further row will come to fill a commit, and that frees memory
+		}
 		if failures := d.tracker.Failures(); failures != reviewed {
 			reviewed = failures
 			for _, task := range d.snapshot.Load().Tasks {

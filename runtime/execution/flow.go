@@ -2,6 +2,7 @@ package execution
 
 import (
 	"slices"
+	"time"
 
 	"nervix/generated/revision"
 	"nervix/runtime/node"
@@ -16,6 +17,9 @@ type flow struct {
 	states []string
 	// dated tells an ingestor with TIMESTAMP AT.
 	dated bool
+	// wait and onward are those of node.WaitOf.
+	wait   time.Duration
+	onward bool
 }
 
 // flowsOf lists the steps of a revision, without relays.
@@ -23,6 +27,7 @@ func flowsOf(r *revision.ExecutionRevision) (list []flow) {
 	for i := range r.Nodes {
 		if f := revision.VisitPlan[*flow](r.Nodes[i].Plan, flowOf{r}); f != nil {
 			f.identity = r.Nodes[i].Identity
+			f.wait, f.onward = node.WaitOf(r.Nodes[i].Plan)
 			list = append(list, *f)
 		}
 	}

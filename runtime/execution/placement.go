@@ -3,6 +3,7 @@ package execution
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"nervix/generated/message"
 	"nervix/generated/revision"
@@ -194,6 +195,18 @@ func (l *layout) needsBehind(relay string) (needs node.Needs) {
 		return f.to
 	})
 	return needs
+}
+
+// waitAhead returns the longest time for which one step keeps back a record that an ingestor awaits.
+func (l *layout) waitAhead(ingestor flow) time.Duration {
+	longest := ingestor.wait
+	walk(ingestor.to, l.consumers, func(f *flow) []string {
+		if longest = max(longest, f.wait); !f.onward {
+			return nil
+		}
+		return f.to
+	})
+	return longest
 }
 
 // ingestorsBefore lists the ingestors upstream of a step.

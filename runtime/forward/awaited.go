@@ -18,6 +18,8 @@ const (
 	// mostAwaited bounds the batches of a process whose outcomes are open. Each sender has one more place of its own.
 	// Rows that leave a node twice would otherwise wait for the slots that they hold, and so would all other domains.
 	mostAwaited = 8192
+	// From crowded on all batches are hurried, because senders would soon wait for commits. One answer names mostHurried.
+	crowded, mostHurried = mostAwaited / 8 * 7, 1024
 	// Passes are counted instead of time, so that a process that was frozen fails nothing when it wakes.
 	mutePasses    = int(ack.Lease / cadence)
 	silencePasses = int(silenceBound / cadence)
@@ -227,6 +229,9 @@ func (p *Port) hear(_ context.Context, from interconnect.Peer, report *message.R
 	for _, number := range report.Held {
 		var rows bits
 		if found := find(number); found != nil {
+			if from.SameBuild && len(answer.Hurried) < mostHurried && (len(a.slots) >= crowded || ack.Shares(found.shares).Hurried()) {
+				answer.Hurried = append(answer.Hurried, number)
+			}
 			if rows = found.abandoned(); rows == nil {
 				continue
 			}

@@ -31,7 +31,7 @@
 //
 // Rows that no source awaits are done when they are admitted. The others are registered under a number that never
 // repeats. The receiving Port reports a batch when its last row is settled, and all other news and all registrations
-// that it still holds every 100 ms. The answer names the rows whose source has given up.
+// that it still holds every 100 ms. The answer names the rows whose source has given up, and the batches that it hurries.
 //
 // After one second without a report, the ACK TIMEOUT of their sources begins to run. After fifteen the rows fail.
 // An emitter therefore holds a row back after one second without an answer. See ack.Standing.

@@ -158,7 +158,7 @@ func (p *Port) tell(r *reporter, held []*holding) bool {
 		h.told = count
 	}
 	p.release(r, func(h *holding) bool { return h.told == h.root.Len() })
-	abandon(held, answer.Abandoned)
+	heed(held, answer)
 	for _, h := range held {
 		h.root.Vouch(&asked)
 	}
@@ -223,16 +223,21 @@ func (p *Port) release(r *reporter, done func(*holding) bool) {
 	}
 }
 
-// abandon fails the rows that their sources have given up, so that no state takes them over.
-func abandon(held []*holding, list []message.AbandonedRows) {
-	if len(list) == 0 {
+// heed hurries rows as their sources have, and fails those that they have given up, so that no state takes them over.
+func heed(held []*holding, answer *message.ReportAnswer) {
+	if len(answer.Abandoned)+len(answer.Hurried) == 0 {
 		return
 	}
 	roots := make(map[uint64]*ack.Root, len(held))
 	for _, h := range held {
 		roots[h.registration] = h.root
 	}
-	for _, abandoned := range list {
+	for _, registration := range answer.Hurried {
+		if root := roots[registration]; root != nil {
+			root.Hurry()
+		}
+	}
+	for _, abandoned := range answer.Abandoned {
 		root := roots[abandoned.Registration]
 		if root != nil && len(abandoned.Rows) == 0 {
 			root.Disown()

@@ -20,6 +20,7 @@ func (t *Task) Activity() *message.Activity {
 	}
 	switch work := t.work.(type) {
 	case *ingestor:
+		a.Awaiting = work.awaitingPercent()
 		work.holds.mu.Lock()
 		defer work.holds.mu.Unlock()
 		a.Holds = slices.Sorted(maps.Keys(work.holds.causes))

@@ -80,6 +80,7 @@ func (t *Task) adoptCollect(ctx context.Context, input int, next timedBuffer) {
 	}
 	t.processCollected(ctx, input)
 	in.collect = next
+	t.heedSources()
 }
 
 // timedBuffer holds rows, by concrete branch, until a time on its clock: the domain's, or the wall.

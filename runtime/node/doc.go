@@ -13,8 +13,8 @@
 // and has one method on each visitor of revision.ProcessorOperation: processorBuilder, restorers, sideRelays and needsOf.
 // A kind without these methods does not compile. Its data structures need no task, and lie in a package below this one.
 //
-// Two mechanisms span the kinds. Write-ahead state takes rows over from their sources. A barrier brings the
-// watermark to a window. Whatever makes a task wait tells its stopwatch.Watch; see Activity.
+// Three mechanisms span the kinds. Write-ahead state takes rows over from their sources. A barrier brings the watermark
+// to a window. A source that can admit no more hurries its rows past every flush and commit. Whatever makes a task wait tells its stopwatch.Watch; see Activity.
 //
 // The package never reads a Model, never decides placement and never builds a graph; package
 // execution installs, swaps and ends steps. Main types: Environment (what the domain lends to its

@@ -68,6 +68,7 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 	_, connects := sink.current().(connector.ConnectingSink)
 	work.sink, work.connects = sink, connects || fault != nil
 	work.stage.policy, work.stage.used = commitOf(env, plan.Sink)
+	work.buffer.Lingering.Wake, work.stage.lingering.Wake = task.urge, task.urge
 	work.offers.bind(sink.current(), plan.Sink, output)
 	if fault != nil {
 		work.unready(plan, fault, 0, 0)

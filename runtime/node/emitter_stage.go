@@ -38,6 +38,7 @@ type stage struct {
 	size, held int64
 	due        int64
 	emptied    uint64
+	lingering  ack.Lingering
 }
 
 // commitOf is false for a sink without COMMIT EACH, and in a replay, which shows the records one by one.
@@ -56,7 +57,7 @@ func commitOf(env *Environment, sink revision.Sink) (revision.Commit, bool) {
 
 func (s *stage) take() []*batch.Batch {
 	batches := s.batches
-	*s = stage{used: s.used, policy: s.policy, emptied: s.emptied + 1}
+	*s = stage{used: s.used, policy: s.policy, emptied: s.emptied + 1, lingering: ack.Lingering{Wake: s.lingering.Wake}}
 	return batches
 }
 
@@ -80,6 +81,7 @@ func (e *emitter) putOnStage(ctx context.Context, b *batch.Batch) {
 	if len(s.batches) == 0 {
 		s.due = clock.Add(e.task.clock.Now(), s.policy.Interval)
 	}
+	s.lingering.Add(b.Acks)
 	s.batches, s.rows = append(s.batches, b), s.rows+b.Rows
 	s.size, s.held = s.size+columnar.Bytes(b.Columns[:e.recordWidth()]), s.held+columnar.Bytes(b.Columns)
 	if len(s.batches)-s.joined >= looseBatches {

@@ -48,6 +48,7 @@ func (b *processorBuilder) VisitInference(plan *revision.Inference) transform {
 		}
 	}
 	n.buffer, b.task.timed = flush.New(earliest), n // like any flush, it goes on while the task is Frozen
+	n.buffer.Lingering.Wake = b.task.urge
 	if n.buffer.Width = len(plan.Inputs); len(b.task.errors) > 0 {
 		n.inputs = len(b.input.Fields)
 	}

@@ -23,6 +23,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/program"
 	"nervix/runtime/report"
+	"nervix/runtime/stopwatch"
 	"nervix/runtime/watermark"
 )
 
@@ -73,6 +74,10 @@ type ingestor struct {
 	first codec.Decoder
 	// turns bounds the parts that swell beside each other; nil unless the codec can make them.
 	turns chan struct{}
+
+	// window is that of the source. awaiting has the time in which it only waits for outcomes, as that of a sink.
+	window   ack.Window
+	awaiting *stopwatch.Watch
 
 	holds    holds
 	entering atomic.Int64 // groups that have passed the holds and are not queued yet

@@ -35,6 +35,7 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 	}
 	task.listens = env.Shared[planned.Identity]
 	task.work, task.source, task.progress = work, work, watermark.New(env.Clock, plan.TimestampColumn != nil)
+	work.openWindow()
 	builder.headers, builder.caseless = true, driver.UseSource(plan.Source).Caseless
 	if len(plan.Metadata) > 0 {
 		builder.metadata = &revision.Schema{Fields: plan.Metadata}

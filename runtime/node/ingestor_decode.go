@@ -112,6 +112,7 @@ func (n *ingestor) announce(a *arrivals, records int) {
 	}
 	if n.acknowledges() {
 		a.root = ack.NewRoot(records, n.task.env.Tracker)
+		n.window.Add(a.root, a.size)
 		n.follow(a.root, a.Positions)
 	}
 }

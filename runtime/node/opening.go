@@ -61,6 +61,9 @@ func makeSource(ctx context.Context, env *Environment, task *Task, plan *revisio
 		Headers: headers, Clock: env.Clock, Origin: env.Revision.Origin, Holding: env.holding(identity), Backlog: env.Backlogs[identity],
 		Sessions: env.Sessions, Notices: task.notices, Client: client, Host: env.HostIdentity,
 	}
+	if n, is := task.work.(*ingestor); is {
+		config.Window = &n.window
+	}
 	if env.Ownership != nil {
 		config.Ownership = env.Ownership(config.Domain, task.unit.Name)
 	}

@@ -27,6 +27,8 @@ type hooks interface {
 	stop(err error)
 	// flush publishes what may be published early; retained state stays.
 	flush(ctx context.Context)
+	// hurry is flush for the rows that a source has hurried.
+	hurry(ctx context.Context)
 	// drop forgets the state of evicted branches and settles what it held.
 	drop(keys []*branch.Key)
 	// held returns the rows outside of the routes that a drain waits for.
@@ -42,6 +44,7 @@ type noHooks struct{}
 func (noHooks) start()                {}
 func (noHooks) stop(error)            {}
 func (noHooks) flush(context.Context) {}
+func (noHooks) hurry(context.Context) {}
 func (noHooks) drop([]*branch.Key)    {}
 func (noHooks) held() int             { return 0 }
 func (noHooks) unpublished() int64    { return 0 }

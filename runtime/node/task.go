@@ -103,6 +103,7 @@ type Task struct {
 	cancel   context.CancelFunc
 	ended    chan struct{}
 	mode     atomic.Uint32 // a Mode
+	hurried  atomic.Bool   // some of the rows that wait here may be
 	// working is true while a batch is being processed; pending counts buffered rows after it.
 	working        atomic.Bool
 	pending        atomic.Int64
@@ -159,6 +160,7 @@ func (t *Task) open() {
 		t.opened = true
 		t.openAccounts()
 		t.namePaths()
+		t.heedSources()
 	}
 }
 
@@ -378,6 +380,7 @@ func (t *Task) run(ctx context.Context) {
 		t.serve(ctx)
 		t.forget()
 		worked := t.step(ctx)
+		t.hurry(ctx)
 		t.wake(ctx)
 		t.measure()
 		if worked {

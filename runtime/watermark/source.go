@@ -98,9 +98,17 @@ type partition struct {
 	offset, running int64
 	// groups counts the calls of Observe, and done those before the last Settle.
 	groups, done uint64
+	// open has the state after each of the others, if the source is surveyed.
+	open []passed
 	// cleared is the watermark of the last lap that brought no row, and quiet the domain time up to which the
 	// partition counts as having none to bring.
 	cleared, quiet int64
+}
+
+// passed is the state of a partition behind some rows.
+type passed struct {
+	offset, running int64
+	groups          uint64
 }
 
 // New makes the progress of a source that is starting.
@@ -188,7 +196,7 @@ func (s *Source) Observe(number int32, first, last int64, times, marks []int64) 
 	s.update(func() {
 		p := s.partition(number)
 		if s.surveyed && first <= p.offset {
-			p.running = p.settled // a row that comes again is not late because of those behind it
+			p.running, p.open = p.settled, p.open[:0] // a row that comes again is not late because of those behind it
 		}
 		for row, at := range times {
 			if marks != nil {
@@ -201,7 +209,9 @@ func (s *Source) Observe(number int32, first, last int64, times, marks []int64) 
 			}
 		}
 		p.offset, p.groups, p.quiet, s.quiet = last, p.groups+1, None, None
-		s.advance(p, p.running)
+		if s.advance(p, p.running); s.surveyed {
+			p.open = append(p.open, passed{last, p.running, p.groups})
+		}
 	})
 }
 
@@ -225,8 +235,19 @@ func (s *Source) Arrive(times []int64) {
 }
 
 // Settle tells that the rows of a partition that were observed since it last went back do not come again.
-func (s *Source) Settle(number int32) {
-	s.update(func() { p := s.partition(number); p.settled, p.done = p.running, p.groups })
+func (s *Source) Settle(number int32) { s.SettleTo(number, math.MaxInt64) }
+
+// SettleTo is Settle for the rows up to an offset. Later ones may still fail.
+func (s *Source) SettleTo(number int32, offset int64) {
+	s.update(func() {
+		p := s.partition(number)
+		for ; len(p.open) > 0 && p.open[0].offset <= offset; p.open = p.open[1:] {
+			p.settled, p.done = p.open[0].running, p.open[0].groups
+		}
+		if len(p.open) == 0 {
+			p.settled, p.done = p.running, p.groups
+		}
+	})
 }
 
 // Attempt keeps the watermark of a source without a log behind rows whose sender waits for their outcome. If they

@@ -144,6 +144,7 @@ objects:
       - {name: recent, type: "?Times", doc: "The same as shares of about the last second, on the owner that was idle least. They add up to 1."}
       - {name: connection, type: "?Connection", doc: Null until a source or sink has tried.}
       - {name: held, type: "[]string", doc: "What keeps records out of an ingestor: entity_pause, domain_pause, handoff or memory_pressure."}
+      - {name: awaiting, type: f64, omit: true, doc: The share of about the last second in which the source of an ingestor took no records because it waited for acknowledgements.}
   - name: Figures
     doc: The counters and levels of a part on all nodes that answered.
     fields:

@@ -250,6 +250,7 @@ structs:
     doc: Confirms a report.
     fields:
       - {name: Abandoned, type: "[]AbandonedRows", doc: Of the batches that are held.}
+      - {name: Hurried, type: "[]u64", doc: The registrations whose rows are to wait for no flush or commit any more.}
   - name: Interests
     doc: All relays that sessions of a process subscribe to.
     fields:
@@ -652,6 +653,7 @@ structs:
       - {name: Unattended, type: bool, doc: A client emitter has rows and no consumer.}
       - {name: Stalled, type: string, doc: Why its state takes no rows; empty when it does.}
       - {name: Subscribed, type: u64, doc: "Of a relay: the batches in the fullest queue of a BLOCKING subscription."}
+      - {name: Awaiting, type: u8, doc: "Of an ingestor: the percentage of the recent time in which its source has only waited for acknowledgements."}
   - name: TimeReading
     doc: The time of a task in one occupation.
     fields:

@@ -160,7 +160,7 @@ func (p *part) conclude(answers Answers) {
 	var total []message.TimeReading
 	for _, node := range slices.Sorted(maps.Keys(p.activities)) {
 		a := p.activities[node]
-		p.shown.Held = append(p.shown.Held, a.Holds...)
+		p.shown.Held, p.shown.Awaiting = append(p.shown.Held, a.Holds...), max(p.shown.Awaiting, float64(a.Awaiting)/100)
 		if a.Connection != nil && (p.shown.Connection == nil || p.shown.Connection.Ready) {
 			p.shown.Connection = connectionOf(a.Connection)
 		}

@@ -515,6 +515,9 @@ func DrawReportAnswer(t *rapid.T, depth int) *message.ReportAnswer {
 		Abandoned: canonicaltest.List(t, "Abandoned", 0, max(0, min(3, depth)), func() message.AbandonedRows {
 			return *DrawAbandonedRows(t, depth-1)
 		}),
+		Hurried: canonicaltest.List(t, "Hurried", 0, 3, func() uint64 {
+			return rapid.Uint64().Draw(t, "Hurried")
+		}),
 	}
 }
 
@@ -1573,6 +1576,7 @@ func DrawActivity(t *rapid.T, depth int) *message.Activity {
 		Unattended: rapid.Bool().Draw(t, "Unattended"),
 		Stalled:    canonicaltest.Text().Draw(t, "Stalled"),
 		Subscribed: rapid.Uint64().Draw(t, "Subscribed"),
+		Awaiting:   rapid.Uint8().Draw(t, "Awaiting"),
 	}
 }
 

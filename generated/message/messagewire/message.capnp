@@ -404,6 +404,8 @@ struct ReportAnswer {
   # Confirms a report.
   abandoned @0 :List(AbandonedRows);
   # Of the batches that are held.
+  hurried @1 :List(UInt64);
+  # The registrations whose rows are to wait for no flush or commit any more.
 }
 
 struct Interests {
@@ -1093,6 +1095,9 @@ struct Activity {
   # Why its state takes no rows; empty when it does.
   subscribed @7 :UInt64;
   # Of a relay: the batches in the fullest queue of a BLOCKING subscription.
+  awaiting @8 :UInt8;
+  # Of an ingestor: the percentage of the recent time in which its source has only waited for
+  # acknowledgements.
 }
 
 struct TimeReading {

@@ -28,6 +28,9 @@ type entrance struct {
 type producer struct {
 	at     *entrance
 	client handle.Client
+	// used is what its batches in the graph take of its credit, and latest the size of the last one.
+	credit, used handle.Credit
+	latest       int
 	// queue waits for the source. It is empty while the entrance does not admit.
 	queue []*submission
 	// placed counts the first batches of queue that have their place in the window.
@@ -55,6 +58,7 @@ func (e *ending) err() error {
 type submission struct {
 	of     *producer
 	stream []byte
+	size   int
 	offset int64
 	answer func(handle.Outcome)
 	// ask is that of handle.Batch, and nil once the batch may enter.
@@ -71,7 +75,7 @@ func (e *entrance) open(client handle.Client) (_ handle.Handle, err error) {
 			return nil, err
 		}
 	}
-	if _, err := client.Opened(terms); err != nil {
+	if p.credit, err = client.Opened(terms); err != nil {
 		return nil, err
 	}
 	if p.log != nil {
@@ -117,6 +121,8 @@ func (e *entrance) next() (*submission, handle.Terms) {
 			p := e.producers[at]
 			s := p.queue[0]
 			p.queue, p.taken, p.placed = slices.Delete(p.queue, 0, 1), append(p.taken, s), p.placed-1
+			p.latest = s.size
+			p.used.Take(s.size)
 			return s, e.terms
 		}
 		if e.underWay >= window(e.terms.Delivery) || !e.place() {
@@ -145,6 +151,14 @@ func (e *entrance) place() bool {
 	return true
 }
 
+// exhausted reports whether the window is full, or a producer has no credit for another batch like its last.
+func (e *entrance) exhausted() bool {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	return e.underWay >= window(e.terms.Delivery) ||
+		slices.ContainsFunc(e.producers, func(p *producer) bool { return len(p.taken) > 0 && !p.credit.Covers(p.used, p.latest) })
+}
+
 func window(delivery revision.Delivery) uint64 { return max(delivery.Window, 1) }
 
 // conclude gives a batch of next its outcome, unless its producer was cut off.
@@ -169,6 +183,7 @@ func (e *entrance) release(s *submission) bool {
 	at := slices.Index(s.of.taken, s)
 	if at >= 0 {
 		s.of.taken = slices.Delete(s.of.taken, at, at+1)
+		s.of.used.Return(s.size)
 	}
 	return at >= 0
 }
@@ -221,7 +236,7 @@ func (p *producer) Submit(batch handle.Batch, answer func(handle.Outcome)) {
 		answer(handle.NotAdmitted(&failure.AdmissionSuspended{Ingestor: e.name}))
 		return
 	}
-	p.queue = append(p.queue, &submission{of: p, stream: batch.Stream, offset: int64(batch.Offset), answer: answer, ask: batch.Ask})
+	p.queue = append(p.queue, &submission{of: p, stream: batch.Stream, size: len(batch.Stream), offset: int64(batch.Offset), answer: answer, ask: batch.Ask})
 	e.signal()
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/bitutil"
 
 	wire "nervix/generated/session"
+	"nervix/runtime/ack"
 	"nervix/runtime/connector"
 	"nervix/runtime/handle"
 )
@@ -15,13 +16,14 @@ import (
 // source admits the batches of an entrance, one at a time, which keeps their order.
 type source struct {
 	*connector.Status
-	table *Table
-	name  handle.Step
+	table  *Table
+	name   handle.Step
+	window *ack.Window
 }
 
 // OpenSource is the connector.SourceOpener of FROM CLIENT.
 func (t *Table) OpenSource(_ context.Context, config connector.SourceConfig) (connector.Source, error) {
-	return &source{connector.NewStatus(config.Ingestor), t, handle.Step{Domain: config.Domain, Name: config.Ingestor}}, nil
+	return &source{connector.NewStatus(config.Ingestor), t, handle.Step{Domain: config.Domain, Name: config.Ingestor}, config.Window}, nil
 }
 
 // Run implements connector.Source.
@@ -35,10 +37,7 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	for ctx.Err() == nil {
 		next, terms := e.next()
 		if next == nil {
-			select {
-			case <-e.wake:
-			case <-ctx.Done():
-			}
+			s.await(ctx, e)
 			continue
 		}
 		err := e.admit(ctx, admission, next, terms)
@@ -53,6 +52,19 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 		e.resume()
 	}
 	return nil
+}
+
+// await waits for a batch, or for room.
+func (s *source) await(ctx context.Context, e *entrance) {
+	if e.exhausted() {
+		s.window.Hurry()
+		s.window.Await(true)
+		defer s.window.Await(false)
+	}
+	select {
+	case <-e.wake:
+	case <-ctx.Done():
+	}
 }
 
 // admit sees to the outcome of a batch. With an error the ingestor has not taken it, and it has none.

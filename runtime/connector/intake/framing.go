@@ -2,6 +2,7 @@ package intake
 
 import (
 	"bytes"
+	"cmp"
 	"io"
 	"net/http"
 	"slices"
@@ -76,7 +77,7 @@ func (r *request) record() error {
 	if err := r.readAll(); err != nil {
 		return err
 	}
-	err := r.admit(connector.Payloads{Records: [][]byte{r.text}}, 1)
+	err := cmp.Or(r.admit(connector.Payloads{Records: [][]byte{r.text}}, 1), r.reckon(true))
 	if len(r.text) == 0 && r.tally.Refused > 0 {
 		r.tally = tally{} // an empty body is a record only where the codec reads one, as Protobuf does
 	}
@@ -129,11 +130,11 @@ func (r *request) values(split connector.Splitter, declaredLines bool) error {
 		case record != nil:
 			continue
 		case r.ended:
-			if split.InArray() {
+			if err = r.reckon(true); err == nil && split.InArray() {
 				unclosed := &failure.MalformedPayload{Format: "JSON", Reason: "the array has no end"}
 				r.tally.refuseRest((&failure.InPayload{Line: start.Lines + 1, Column: start.Characters + 1}).WithCause(unclosed))
 			}
-			return nil
+			return err
 		}
 		if r.discard(split.Discard()); len(r.text) > limit {
 			return tooLarge(limit)

@@ -51,6 +51,8 @@ type request struct {
 	piece   connector.Piece
 	count   int
 	flights []flight
+	// pending are earlier pieces that are not in the tally yet, because their records wait for a commit.
+	pending []landing
 
 	deadline    time.Time // of reads
 	pace        *pace     // nil while the request is young
@@ -152,7 +154,8 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, candidates []*Sour
 			return
 		}
 	}
-	in.answer(w, in.take(isLines(r.Header.Get("Content-Type"))))
+	err := in.take(isLines(r.Header.Get("Content-Type")))
+	in.answer(w, cmp.Or(in.reckon(true), err))
 }
 
 // headers returns the headers of a request with lower-case names.
@@ -188,13 +191,17 @@ func (r *request) admit(payloads connector.Payloads, count int) error {
 	payloads.Arrived, payloads.Piece = r.arrived, &r.piece
 	r.count, r.piece.Refused, r.piece.Gone, r.flights = count, nil, r.lasting.Done(), nil
 	err := r.offerAll(payloads)
-	if r.land(); err != nil {
+	if len(r.flights) > 0 {
+		r.standAside() // sources may stop meanwhile: their rows are flushed only after that
+	}
+	if err == nil && (len(r.pending) > 0 || slices.ContainsFunc(r.flights, func(f flight) bool { return f.hurry != nil })) {
+		r.postpone()
+		return r.reckon(false)
+	}
+	if land(r.lasting, r.flights); err != nil {
 		return err
 	}
-	if err := r.tally.add(&r.piece, r.flights); err != nil {
-		return unconfirmed(err)
-	}
-	return nil
+	return r.tallyUp(&r.piece, r.flights)
 }
 
 func (r *request) offerAll(payloads connector.Payloads) error {

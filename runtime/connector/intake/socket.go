@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -163,20 +164,30 @@ func (r *rarely) level() slog.Level {
 func (c *stream) admitAll(reading context.Context) (lost int) {
 	var group [][]byte
 	for {
-		message, more := c.inlet.next(reading)
-		if !more {
+		until := reading
+		if len(c.pending) > 0 {
+			until = c.pending[0].Context
+		}
+		message, more := c.inlet.next(until)
+		if !more && until == reading {
 			return 0
 		}
-		size := 0
+		size, before := 0, c.tally.Settled
 		for group = group[:0]; more; message, more = c.inlet.waiting() {
 			if group, size = append(group, message), size+len(message); len(group) == socketRecords || size >= c.server.options.Piece {
 				break
 			}
 		}
-		err := c.admitGroup(connector.Payloads{Records: group})
+		err := c.reckon(false)
+		if err == nil && len(group) > 0 {
+			err = c.admitGroup(connector.Payloads{Records: group})
+		}
+		if err != nil {
+			err = cmp.Or(c.reckon(true), err)
+		}
 		c.server.bodies.Add(-int64(size))
 		clear(group)
-		if c.confirms {
+		if c.confirms && (len(c.pending) == 0 || c.tally.Settled > before) {
 			c.confirm()
 		}
 		if err != nil {

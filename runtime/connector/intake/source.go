@@ -12,6 +12,7 @@ import (
 	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/socket"
 	"nervix/runtime/store/content"
@@ -45,6 +46,8 @@ type Source struct {
 	window     *semaphore.Weighted
 	windowSize int64
 	timeout    time.Duration
+	// attempts are those in flight, as the graph knows them.
+	attempts *ack.Window
 
 	admission connector.Admission
 	stopping  context.Context // ends when the source stops; waiting requests give up
@@ -75,7 +78,7 @@ func System(table *Table) connector.System {
 			s := &Source{
 				table: table, domain: config.Domain, ingestor: config.Ingestor, hosts: config.Endpoint.Hosts, path: config.Endpoint.Path,
 				secure: config.Endpoint.Secure, vhost: config.Endpoint.Vhost, senders: config.Endpoint.Senders, framing: config.Framing, progress: config.Progress,
-				sockets: config.Endpoint.Sockets, signaling: config.Signaling, secrets: config.Secrets,
+				sockets: config.Endpoint.Sockets, signaling: config.Signaling, secrets: config.Secrets, attempts: config.Window,
 				quiesce: config.Quiesce, headers: config.Headers, ready: make(chan struct{}), slots: make(chan struct{}, table.concurrent),
 			}
 			if config.Delivery.Mode == revision.AckModeParallel {
@@ -120,6 +123,9 @@ func (s *Source) Run(ctx context.Context, admission connector.Admission) error {
 // enter takes a slot for a request, which waits while the source handles as many as it may. It reports
 // false when the source stopped in the meantime or the client went away.
 func (s *Source) enter(ctx context.Context) bool {
+	if len(s.slots) == cap(s.slots) {
+		s.attempts.Hurry()
+	}
 	select {
 	case s.slots <- struct{}{}:
 		s.progress.Begin()

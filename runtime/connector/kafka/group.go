@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	// revokeTimeout bounds how long a rebalance waits for the group of records that is on its way.
+	// revokeTimeout bounds how long a rebalance waits for the records that are on their way.
 	revokeTimeout = 2 * time.Second
 	// joinGrace is how long a member that ends waits for a rebalance.
 	joinGrace = 250 * time.Millisecond
@@ -206,6 +206,9 @@ func (g *groupMember) revoked(ctx context.Context, client *kgo.Client, partition
 	if len(partitions) == 0 {
 		return
 	}
+	g.yields.Store(true)
+	defer g.yields.Store(false)
+	g.source.window.Hurry()
 	select {
 	case g.busy <- struct{}{}:
 		defer func() { <-g.busy }()

@@ -29,7 +29,7 @@ type taken struct {
 }
 
 // member is one member of the consumer group, or a consumer with assigned partitions. It belongs to
-// one goroutine; the rebalance callbacks of the client only touch tenures.
+// one goroutine, but for what gather fills; the rebalance callbacks of the client only touch tenures.
 type member struct {
 	source    *source
 	client    *kgo.Client
@@ -40,13 +40,20 @@ type member struct {
 	payloads  [][]byte
 	positions []connector.Position
 	headers   [][]connector.Header
-	arrived   int64
+	arrived   atomic.Int64
 	held      atomic.Int64 // bytes of the group
 	// dead tells why the client of a consumer group will never read again: its topic is gone, or it is fenced.
 	dead error
 
-	// busy has an element while a group is on its way to its commit.
-	busy chan struct{}
+	// open are the gathered records that wait for their commit, and pending their bytes. The first sent are in flights or done.
+	open    []taken
+	pending atomic.Int64
+	sent    int
+	flights *connector.Flights
+	// busy has an element while they are on their way, which occupied tells the member. yields tells that a rebalance waits for it.
+	busy     chan struct{}
+	occupied bool
+	yields   atomic.Bool
 
 	// tenures numbers the ownership of the partitions, 0 for one that is not owned. The lock is
 	// held over a commit: a partition is not given up in the middle of one.
@@ -56,7 +63,10 @@ type member struct {
 }
 
 func newMember(s *source) *member {
-	return &member{source: s, backoff: connector.NewBackoff(s.delivery.Retry), tenures: map[int32]uint64{}, busy: make(chan struct{}, 1)}
+	return &member{
+		source: s, backoff: connector.NewBackoff(s.delivery.Retry), flights: connector.NewFlights(s.delivery, s.window),
+		tenures: map[int32]uint64{}, busy: make(chan struct{}, 1),
+	}
 }
 
 func (m *member) assigned(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
@@ -90,30 +100,51 @@ func (m *member) owned(group []taken) []taken {
 	return kept
 }
 
-func (m *member) run(ctx context.Context) error {
-	records, _ := connector.GroupBounds(m.source.delivery)
-	for {
-		clear(m.group)
-		m.group = m.group[:0]
-		m.held.Store(0)
-		for len(m.group) == 0 {
-			if m.dead != nil {
-				return m.dead
-			}
-			if err := m.poll(ctx, records); err != nil {
-				return err
-			}
+func (m *member) run(ctx context.Context) (err error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer func() {
+		cancel()
+		_ = m.land(ctx, true) // what has not succeeded comes again
+		m.occupy(false)
+	}()
+	for err == nil {
+		room, gathered := max(m.flights.Room(), 1), make(chan struct{})
+		gather := func() {
+			defer close(gathered)
+			err = m.gather(ctx, room)
 		}
-		if err := m.deliver(ctx); err != nil {
+		// A poll stands still during a rebalance, and that waits for the commit of the open records.
+		if len(m.open) == 0 {
+			gather()
+		} else {
+			go gather()
+			_ = m.deliver(ctx, gathered) // it fails only when the context ends
+		}
+		if <-gathered; err == nil {
+			m.occupy(true)
+			m.open = append(m.open, m.stillOwned(m.group)...)
+			m.pending.Add(m.held.Swap(0))
+			err = m.deliver(ctx, gathered)
+		}
+	}
+	return err
+}
+
+// gather makes a group of one record and those that follow it in time.
+func (m *member) gather(ctx context.Context, records int) error {
+	clear(m.group)
+	for m.group = m.group[:0]; len(m.group) == 0; {
+		if m.dead != nil {
+			return m.dead
+		}
+		if err := m.poll(ctx, records); err != nil {
 			return err
 		}
 	}
-}
-
-// gather adds records to the group until it is full or its time is over.
-func (m *member) gather(ctx context.Context) error {
-	records, wait := connector.GroupBounds(m.source.delivery)
-	m.arrived = time.Now().UnixNano()
+	m.source.partitions.progress.Begin()
+	defer m.source.partitions.progress.End()
+	_, wait := connector.GroupBounds(m.source.delivery)
+	m.arrived.Store(time.Now().UnixNano())
 	limit, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	for len(m.group) < records && limit.Err() == nil {
@@ -122,6 +153,27 @@ func (m *member) gather(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+func (m *member) stillOwned(group []taken) []taken {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.owned(group)
+}
+
+// occupy tells rebalances and the watermark whether records are on their way.
+func (m *member) occupy(on bool) {
+	switch {
+	case on == m.occupied:
+	case on:
+		m.source.partitions.progress.Begin()
+		m.busy <- struct{}{}
+		m.open = m.stillOwned(m.open)
+	default:
+		<-m.busy
+		m.source.partitions.progress.End()
+	}
+	m.occupied = on
 }
 
 // poll takes records. A rebalance waits until they have their tenures.
@@ -180,7 +232,9 @@ func bytesOf(record *kgo.Record) int64 {
 }
 
 // holds returns the bytes that were fetched and are not settled.
-func (m *member) holds() int64 { return m.client.BufferedFetchBytes() + m.held.Load() }
+func (m *member) holds() int64 {
+	return m.client.BufferedFetchBytes() + m.held.Load() + m.pending.Load()
+}
 
 // fail reports why the member does not get on.
 func (m *member) fail(err error, delay time.Duration) {
@@ -199,8 +253,7 @@ func (m *member) recovered() {
 	}
 }
 
-// admit brings the records that are not done into the graph and waits out holds. With acknowledgement it also
-// waits for their outcomes.
+// admit brings the records that are not done into the graph. It waits out a hold unless earlier ones are open.
 func (m *member) admit(ctx context.Context, group []taken) (connector.Attempt, error) {
 	m.payloads, m.positions, m.headers = m.payloads[:0], m.positions[:0], m.headers[:0]
 	for _, t := range group {
@@ -219,11 +272,11 @@ func (m *member) admit(ctx context.Context, group []taken) (connector.Attempt, e
 	defer clear(m.positions)
 	defer clear(m.payloads)
 	defer clear(m.headers)
-	payloads := connector.Payloads{Records: m.payloads, Positions: m.positions, Headers: m.headers, Arrived: m.arrived}
-	if m.source.delivery.Mode == revision.AckModeNoAck {
+	payloads := connector.Payloads{Records: m.payloads, Positions: m.positions, Headers: m.headers, Arrived: m.arrived.Load()}
+	if m.flights.Empty() {
 		return connector.AdmitSuspended(ctx, m.source.admission, payloads)
 	}
-	return connector.AdmitAcknowledged(ctx, m.source.admission, payloads, time.Duration(m.source.delivery.AckTimeout))
+	return m.source.admission.Admit(ctx, payloads)
 }
 
 func (t taken) position() connector.Position {
@@ -248,28 +301,52 @@ func headers(record *kgo.Record) []connector.Header {
 	return list
 }
 
-// deliver brings the group through the graph, trying again what failed, until everything is
-// committed or belongs to another member.
-func (m *member) deliver(ctx context.Context) error {
-	m.source.partitions.progress.Begin()
-	defer m.source.partitions.progress.End()
-	if err := m.gather(ctx); err != nil {
-		return err
-	}
-	for left := m.group; ; {
-		failed, err := m.attempt(ctx, left)
+// deliver brings the open records through the graph, trying again what failed, until everything is committed or belongs
+// to another member. Once more is closed it also returns when all are on their way, and there is room for others.
+func (m *member) deliver(ctx context.Context, more <-chan struct{}) error {
+	for ; len(m.open) > 0; m.occupy(true) {
+		var refused error
+		if room := m.flights.Room(); room > 0 && m.sent < len(m.open) {
+			refused = m.launch(ctx, m.open[m.sent:min(m.sent+room, len(m.open))])
+		} else if room > 0 {
+			select {
+			case <-more:
+				return nil
+			case <-m.flights.Until(ctx).Done():
+			}
+		}
+		cause := m.land(ctx, refused != nil || m.yields.Load())
+		if _, held := errors.AsType[*connector.Held](refused); !held {
+			cause = cmp.Or(refused, cause)
+		}
+		if cause != nil {
+			m.occupy(false)
+			_ = m.pause(ctx, cause) // it fails only when the context ends
+		}
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		if len(failed) == 0 {
-			m.succeed()
-			return nil
-		}
-		if err := m.pause(ctx, err); err != nil {
-			return err
-		}
-		left = failed
 	}
+	m.pending.Store(0)
+	m.occupy(false)
+	m.succeed()
+	return nil
+}
+
+// launch admits the next of the open records.
+func (m *member) launch(ctx context.Context, group []taken) error {
+	attempt, err := m.admit(ctx, group)
+	if err != nil {
+		return err
+	}
+	if m.sent += len(group); attempt != nil {
+		m.flights.Add(ctx, attempt)
+		return nil
+	}
+	for i := range group {
+		group[i].done = true
+	}
+	return nil
 }
 
 // pause backs off after a failed attempt.
@@ -285,33 +362,41 @@ func (m *member) pause(ctx context.Context, cause error) error {
 	return nil
 }
 
-// attempt tries a group once and commits up to the first failure of each partition. It returns the records from
-// there on, with the first reason. Those that succeeded are done, and only the others are tried again.
-func (m *member) attempt(ctx context.Context, group []taken) (left []taken, cause error) {
-	m.busy <- struct{}{}
-	defer func() { <-m.busy }()
-	m.mu.Lock()
-	group = m.owned(group)
-	m.mu.Unlock()
-	attempt, err := m.admit(ctx, group)
-	if err != nil {
-		return group, err
-	}
-	admitted := 0
-	for i := range group {
-		if t := &group[i]; attempt == nil {
-			t.done = true
-		} else if !t.done {
-			err := attempt.Err(admitted)
-			t.done, cause, admitted = err == nil, cmp.Or(cause, err), admitted+1
+// land takes outcomes as Flights.Land does, and commits up to the first open record. After a failure it commits up to the
+// first one of each partition, and returns the reason. Records that succeeded are done, and only the others are tried again.
+func (m *member) land(ctx context.Context, all bool) (cause error) {
+	count := 0
+	skipDone := func() {
+		for count < m.sent && m.open[count].done {
+			count++
 		}
 	}
-	last, left := split(group)
-	m.source.partitions.settle(last, left)
-	if err := m.secure(ctx, last); err != nil {
-		return group, err
+	m.flights.Land(all, func(err error) {
+		skipDone()
+		m.open[count].done, cause, count = err == nil, cmp.Or(cause, err), count+1
+	})
+	if skipDone(); count == 0 {
+		return nil
 	}
-	return left, cause
+	last, left := split(m.open[:count])
+	if count < len(m.open) || cause != nil {
+		m.pending.Add(weigh(left) - weigh(m.open[:count]))
+	}
+	if m.open, m.sent = slices.Replace(m.open, 0, count, left...), m.sent-count; len(m.open) == 0 && count > 1<<16 {
+		m.open = nil // the memory of a large commit is not kept
+	}
+	m.source.partitions.settle(last, left)
+	if cause = cmp.Or(m.secure(ctx, last), cause); cause == nil && ctx.Err() == nil {
+		m.succeed()
+	}
+	return cause
+}
+
+func weigh(group []taken) (size int64) {
+	for _, t := range group {
+		size += bytesOf(t.record)
+	}
+	return size
 }
 
 // secure commits records that succeeded, however often it takes; the graph does not get them again. It

@@ -186,7 +186,7 @@ func (p *partitions) settle(last, left []taken) {
 			}
 		}
 		if p.progress.Wanted() && !slices.ContainsFunc(left, func(other taken) bool { return other.record.Partition == number }) {
-			p.progress.Settle(number)
+			p.progress.SettleTo(number, t.record.Offset)
 		}
 	}
 }

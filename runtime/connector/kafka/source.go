@@ -13,6 +13,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 )
@@ -33,6 +34,7 @@ type source struct {
 	delivery revision.Delivery
 	headers  bool // those of records are read
 	holding  connector.Holding
+	window   *ack.Window
 	reset    reset
 	// skips tells that a group whose offset was deleted goes on at the end, because the client says so.
 	skips      bool
@@ -64,7 +66,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		Status:  connector.NewStatus(config.Ingestor),
 		options: options, plan: plan, delivery: config.Delivery, headers: config.Headers, holding: config.Holding,
 		offsets: config.Offsets, origin: config.Origin, clock: config.Clock, ingestor: config.Ingestor, ownership: config.Ownership,
-		rewind: config.Rewind,
+		rewind: config.Rewind, window: config.Window,
 	}
 	s.reset, s.skips = resetOf(config.Client)
 	s.skips = s.skips && s.reset == resetEnd

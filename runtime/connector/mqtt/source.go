@@ -68,7 +68,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	}
 	return pushed.NewSource(config, pushed.Subscription{
 		Instances: len(s.ids), Leavers: len(s.leaving), Keeps: plan.Persistent && plan.QoS > 0, Lossy: plan.QoS == 0,
-		Key: s.plan, Receive: s.receive,
+		Throttles: true, Key: s.plan, Receive: s.receive,
 	}), nil
 }
 

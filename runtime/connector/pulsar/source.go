@@ -51,7 +51,7 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		c.loans = append(c.loans, pushed.NewLoans[loan](config.Delivery))
 	}
 	return pushed.NewSource(config, pushed.Subscription{
-		Instances: len(c.loans), Keeps: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
+		Instances: len(c.loans), Keeps: true, Throttles: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
 		Key: subscription{plan.Topic, plan.Subscription, plan.Instances, pushed.MostLoans(config.Delivery), config.Headers}, Receive: c.receive,
 	}), nil
 }

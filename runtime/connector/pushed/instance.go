@@ -1,7 +1,11 @@
 package pushed
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"slices"
+	"sync/atomic"
 	"time"
 
 	"nervix/generated/failure"
@@ -17,13 +21,22 @@ type instance struct {
 	inbox     *Inbox
 	queue     *connector.Holdback[Message]
 	note      func(fault)
-	// group and wait bound the records of one admission, and the wait for them.
-	group int
-	wait  time.Duration
+	flights   *connector.Flights
+	backoff   connector.Backoff
+	// room and wait bound the records of the next admission, and the wait for them.
+	room int
+	wait time.Duration
+	// open are the messages that have left the queue and have not succeeded, and bytes their size. The first sent are in flights.
+	open  []Message
+	bytes atomic.Int64
+	sent  int
+	// If the system throttles, confirmed is when it last got an acknowledgement, and before how many messages were open then.
+	throttles bool
+	confirmed int64
+	before    int
 
 	arrived  int64
 	last     Message // the newest one that was taken and needs an acknowledgement
-	settled  int     // messages at the front of the queue that have succeeded
 	overrun  uint64  // messages that the inbox had dropped at the last report
 	impaired bool    // a fault was noted and not cleared yet
 	taken    []Message
@@ -37,38 +50,70 @@ func newInstance(s *source, l *link, n int, admission connector.Admission) *inst
 		l.note(len(l.inboxes)+n, f)
 	}
 	i.queue = connector.NewHoldback[Message](i, s.config.Quiesce, s.subscription.Instances, s.config.Backlog)
-	i.group, i.wait = connector.GroupBounds(s.config.Delivery)
+	i.flights, i.backoff = connector.NewFlights(s.config.Delivery, s.config.Window), connector.NewBackoff(s.config.Delivery.Retry)
+	i.flights.Most, i.throttles, i.confirmed = OpenLimit, s.subscription.Throttles, time.Now().UnixNano()
+	_, i.wait = connector.GroupBounds(s.config.Delivery)
 	return i
 }
 
 func (i *instance) run(ctx context.Context) error {
-	defer i.config.Holding.Watch(i.queue.Bytes)()
-	defer func() { i.inbox.restore(i.queue.Rest()[i.settled:]) }()
+	defer i.config.Holding.Watch(func() int64 { return i.queue.Bytes() + i.bytes.Load() })()
+	ctx, cancel := context.WithCancel(ctx)
+	defer func() {
+		cancel()
+		_ = i.land(true) // what has failed stays open
+		i.inbox.restore(append(i.open, i.queue.Rest()...))
+	}()
 	for {
+		if err := i.settle(ctx, false); err != nil {
+			return err
+		}
+		if len(i.open) == 0 {
+			acknowledge(i.last) // it may be one that a hold has dropped
+			i.last = Message{}
+		}
+		if i.await(i.flights.Until(ctx)) != nil {
+			continue
+		}
 		if err := i.gather(ctx); err != nil {
 			return err
 		}
 		if err := i.queue.Admit(ctx); err != nil {
 			return err
 		}
-		acknowledge(i.last) // it may be one that a hold has dropped
-		i.last = Message{}
 	}
 }
 
-// gather queues a group: one message, and what follows it in time.
-func (i *instance) gather(ctx context.Context) error {
-	if err := i.inbox.await(ctx, 1, nil); err != nil {
-		return err
+// await waits for a message. It hurries the open ones if the system seems to wait for them: it has sent them all at once
+// after the last acknowledgement, and has been silent far longer since. A source that is merely slow does not look like
+// that. One that stops at the same number again leaves no doubt.
+func (i *instance) await(ctx context.Context) error {
+	if count := len(i.open); i.throttles && count > 0 && (count >= 10 || count == i.before) {
+		least := 250 * time.Millisecond
+		if count == i.before {
+			least = connector.GroupTime
+		}
+		if err := i.inbox.await(ctx, 1, time.After(max(least, 4*time.Duration(i.arrived-i.confirmed)))); err != nil {
+			return err
+		}
+		if bytes, _ := i.inbox.state(); bytes == 0 {
+			i.config.Window.Hurry()
+			i.config.Window.Await(true)
+			defer i.config.Window.Await(false)
+		}
 	}
+	return i.inbox.await(ctx, 1, nil)
+}
+
+// gather queues a group: the message that waits, and what follows it in time.
+func (i *instance) gather(ctx context.Context) error {
 	i.arrived = time.Now().UnixNano()
-	most := min(i.group, connector.GroupRecords)
-	if most > 1 && i.wait > 0 {
-		if err := i.inbox.await(ctx, most, time.After(i.wait)); err != nil {
+	if i.room > 1 && i.wait > 0 {
+		if err := i.inbox.await(ctx, i.room, time.After(i.wait)); err != nil {
 			return err
 		}
 	}
-	for _, message := range i.take(most) {
+	for _, message := range i.take(i.room) {
 		i.queue.Add(message, len(message.Payload))
 	}
 	clear(i.taken)
@@ -96,60 +141,109 @@ func (i *instance) Dropped(total uint64) {
 	i.note(fault{err: &failure.HoldOverflow{Ingestor: i.config.Ingestor, Dropped: total}})
 }
 
-func (i *instance) Offer(ctx context.Context, messages []Message) (err error) {
-	if i.config.Delivery.Mode != revision.AckModeNoAck {
-		err = i.settle(ctx, messages)
-	} else if _, err = i.admission.Admit(ctx, i.payloads(messages)); err == nil {
-		acknowledge(newest(messages))
-	}
-	clear(i.offered.Records)
-	if err != nil {
+// Offer returns a hold only once nothing is open: what has been in the graph is not dropped.
+func (i *instance) Offer(ctx context.Context, messages []Message) error {
+	if i.config.Delivery.Mode == revision.AckModeNoAck {
+		_, err := i.admission.Admit(ctx, i.payloads(messages))
+		if clear(i.offered.Records); err == nil {
+			acknowledge(newest(messages))
+			i.succeed()
+		}
 		return err
 	}
+	for all := false; ; all = true {
+		if err := i.settle(ctx, all); err != nil {
+			return err
+		}
+		err := i.launch(ctx, messages, i.admission.Admit)
+		if err == nil {
+			i.open = append(i.open, messages...)
+			i.bytes.Add(weigh(messages))
+		}
+		if _, held := errors.AsType[*connector.Held](err); !held || len(i.open) == 0 {
+			return err
+		}
+	}
+}
+
+func (i *instance) succeed() {
 	if _, dropped := i.inbox.state(); dropped > i.overrun {
 		i.overrun = dropped
 		i.note(fault{err: &failure.SlowConsumer{Ingestor: i.config.Ingestor, Dropped: dropped}})
 	} else if i.impaired {
 		i.note(fault{})
 	}
+}
+
+// launch admits as many of the messages as there is room for.
+func (i *instance) launch(ctx context.Context, messages []Message, admit func(context.Context, connector.Payloads) (connector.Attempt, error)) error {
+	group := messages[:min(i.room, len(messages))]
+	attempt, err := admit(ctx, i.payloads(group))
+	if clear(i.offered.Records); err != nil {
+		return err
+	}
+	i.flights.Add(ctx, attempt)
+	i.sent += len(group)
+	last := newest(group)
+	if loans, is := last.From.(interface{ pass(uint64) }); is && i.config.Window.Elastic() {
+		loans.pass(last.Number)
+	}
 	return nil
 }
 
-// settle admits messages until all have succeeded. Acknowledgements keep the order of arrival, so a failure repeats
-// the group from the first failed record. Only a hold that meets the first admission is returned: what has been
-// in the graph is not dropped.
-func (i *instance) settle(ctx context.Context, messages []Message) error {
-	backoff := connector.NewBackoff(i.config.Delivery.Retry)
-	for admit := i.admission.Admit; i.settled < len(messages); admit = i.admitSuspended {
-		group := messages[i.settled:min(i.settled+i.group, len(messages))]
-		attempt, err := admit(ctx, i.payloads(group))
-		if err == nil {
-			err = connector.Settle(ctx, attempt, time.Duration(i.config.Delivery.AckTimeout))
+// settle returns when every open message is on its way and there is room for more; with all, when none is open.
+func (i *instance) settle(ctx context.Context, all bool) error {
+	for ctx.Err() == nil {
+		if failed := i.land(all && i.sent == len(i.open)); failed != nil && ctx.Err() == nil {
+			delay := i.backoff.Next()
+			i.note(fault{failed, delay})
+			clock.Sleep(ctx, delay)
 		}
-		if err != nil {
-			return err
-		}
-		good := 0
-		for good < len(group) && attempt.Err(good) == nil {
-			good++
-		}
-		acknowledge(newest(group[:good]))
-		if i.settled += good; good > 0 {
-			backoff.Reset()
-		}
-		if good == len(group) {
-			continue
-		}
-		delay := backoff.Next()
-		if ctx.Err() == nil {
-			i.note(fault{attempt.Err(good), delay})
-		}
-		if !clock.Sleep(ctx, delay) {
-			return context.Cause(ctx)
+		switch i.room = min(i.flights.Room(), connector.GroupRecords); {
+		case i.room == 0 || ctx.Err() != nil:
+		case i.sent < len(i.open):
+			if err := i.launch(ctx, i.open[i.sent:], i.admitSuspended); err != nil {
+				return err
+			}
+		case !all || len(i.open) == 0:
+			return nil
 		}
 	}
-	i.settled = 0
-	return nil
+	return context.Cause(ctx)
+}
+
+// land acknowledges what has succeeded, as Flights.Land finds it. Acknowledgements keep the order of arrival, so all is
+// sent again from the first failed record on.
+func (i *instance) land(all bool) (failed error) {
+	good := 0
+	i.flights.Land(all, func(err error) {
+		if failed = cmp.Or(failed, err); failed == nil {
+			good++
+		}
+	})
+	if i.sent -= good; failed != nil {
+		i.sent = 0
+	}
+	if good == 0 {
+		return failed
+	}
+	acknowledge(newest(i.open[:good]))
+	if now := time.Now().UnixNano(); i.arrived >= i.confirmed {
+		i.confirmed, i.before = now, len(i.open)
+	}
+	i.bytes.Add(-weigh(i.open[:good]))
+	i.open = slices.Delete(i.open, 0, good)
+	if i.backoff.Reset(); failed == nil {
+		i.succeed()
+	}
+	return failed
+}
+
+func weigh(messages []Message) (bytes int64) {
+	for n := range messages {
+		bytes += int64(len(messages[n].Payload))
+	}
+	return bytes
 }
 
 func (i *instance) admitSuspended(ctx context.Context, group connector.Payloads) (connector.Attempt, error) {

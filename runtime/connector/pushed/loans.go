@@ -8,14 +8,14 @@ import (
 	"nervix/runtime/connector"
 )
 
-// mostLoans bounds the messages that one instance has fetched and not acknowledged.
-const mostLoans = 1 << 16
+// OpenLimit bounds the messages that one instance has fetched and not acknowledged. MQTT and AMQP count no further.
+const OpenLimit = 1<<16 - 1
 
 // Loans are the messages that an instance has fetched from a system which wants each one acknowledged by a receipt.
 // They outlast a connection, so a record that is in the graph is not admitted again when the system repeats it.
 // One goroutine lends and collects; Loans implements Acknowledger for any other.
 type Loans[Receipt any] struct {
-	// Settled wakes the lender when there is something to collect.
+	// Settled wakes the lender when there is something to collect, or more room.
 	Settled chan struct{}
 	most    int
 
@@ -23,6 +23,7 @@ type Loans[Receipt any] struct {
 	open      []Receipt
 	collected uint64 // how many came before open
 	settled   uint64
+	passed    uint64 // how many of the first take no room, because the window has grown by them
 	void      uint64 // how many of the first have no receipt any more
 }
 
@@ -34,14 +35,30 @@ func NewLoans[Receipt any](delivery revision.Delivery) *Loans[Receipt] {
 // MostLoans returns the room of new loans.
 func MostLoans(delivery revision.Delivery) int {
 	group, _ := connector.GroupBounds(delivery)
-	return 2 * min(group, mostLoans/2)
+	return min(2*group, OpenLimit)
+}
+
+// MostOpen returns the limit of open messages that a subscription asks its system for.
+func MostOpen(config connector.SourceConfig) int {
+	if config.Window.Elastic() {
+		return OpenLimit
+	}
+	return MostLoans(config.Delivery)
 }
 
 // Room returns how many more may be lent.
 func (l *Loans[Receipt]) Room() int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.most - len(l.open)
+	return min(l.most+int(max(l.passed, l.collected)-l.collected), OpenLimit) - len(l.open)
+}
+
+// pass makes room for as many more as there are up to a number.
+func (l *Loans[Receipt]) pass(number uint64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.passed = max(l.passed, number)
+	wake(l.Settled)
 }
 
 // Unsettled returns how many have not succeeded yet.

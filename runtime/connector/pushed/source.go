@@ -24,6 +24,8 @@ type Subscription struct {
 	Keeps bool
 	// Lossy tells that the system would drop messages uncounted if a subscriber made it wait.
 	Lossy bool
+	// Throttles tells that the system may stop sending at a number of open messages, which it does not tell.
+	Throttles bool
 	// Retry spaces the attempts; the zero value keeps the delays short. A *connector.Postponed lengthens one.
 	Retry revision.Retry
 	// Startup bounds how long the start of the source waits for a first attempt; 0 waits for its end.

@@ -7,6 +7,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
@@ -18,6 +19,8 @@ type Buffer struct {
 	// Width is the number of leading columns whose bytes count towards the bound; 0 counts all.
 	// It is set before the first rows.
 	Width int
+	// Lingering stands for the rows, unless the interval is Brief.
+	Lingering ack.Lingering
 
 	policy revision.Flush
 	// chunks are the latest rows, backlog the earlier ones. Rows move there when a small part of the buffer
@@ -86,6 +89,9 @@ func (b *Buffer) Bytes() int64 { return b.bytes + b.backlog.Bytes() }
 func (b *Buffer) Add(chunk *batch.Batch, now int64) {
 	if chunk.Rows == 0 {
 		return
+	}
+	if !b.brief() {
+		b.Lingering.Add(chunk.Acks)
 	}
 	size := columnar.Bytes(b.counted(chunk))
 	switch {
@@ -277,6 +283,7 @@ func (b *Buffer) TakeAll() []*batch.Batch {
 	}
 	b.rows, b.bytes, b.uncounted = 0, 0, false
 	b.forgetAll()
+	b.Lingering.Clear()
 	return b.taken
 }
 

@@ -215,6 +215,8 @@ export interface PartTraffic extends Key {
   connection: Connection | null;
   /** What keeps records out of an ingestor: entity_pause, domain_pause, handoff or memory_pressure. */
   held: string[];
+  /** The share of about the last second in which the source of an ingestor took no records because it waited for acknowledgements. */
+  awaiting?: number;
 }
 
 /** The counters and levels of a part on all nodes that answered. */

@@ -1,0 +1,141 @@
+package node
+
+import (
+	"context"
+	"time"
+
+	"nervix/generated/message"
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/node/flush"
+	"nervix/runtime/stopwatch"
+)
+
+// WaitOf returns the longest time for which a step keeps an awaited row back for a clock, and whether the source of the
+// row also awaits the steps behind it.
+func WaitOf(plan revision.Plan) (longest time.Duration, onward bool) {
+	note := func(interval int64) {
+		if interval > flush.Brief {
+			longest = max(longest, time.Duration(interval))
+		}
+	}
+	var inputs []revision.Input
+	var routes []revision.Route
+	switch plan := plan.(type) {
+	case *revision.Ingestor:
+		routes, onward = plan.Routes, true
+	case *revision.Processor:
+		if plan.Detached {
+			return 0, false
+		}
+		if inputs, onward = plan.Inputs, NeedsOf(plan)&needsPositions == 0; onward { // or its state takes the rows over
+			routes = plan.Routes
+		}
+	case *revision.Emitter:
+		if plan.Detached {
+			return 0, false
+		}
+		commit, _ := commitOf(&Environment{}, plan.Sink)
+		note(max(commit.Interval, plan.Flush.Interval))
+		inputs, onward = plan.Inputs, true
+	}
+	for _, in := range inputs {
+		if in.Collect != nil {
+			note(in.Collect.For)
+		}
+	}
+	for _, route := range routes {
+		if route.Flush != nil {
+			note(route.Flush.Interval)
+		}
+	}
+	return longest, onward
+}
+
+// Expect tells an ingestor the longest WaitOf on the ways of its records.
+func (t *Task) Expect(wait time.Duration) {
+	if n, is := t.work.(*ingestor); is {
+		n.window.Expect(wait)
+	}
+}
+
+// openWindow prepares the window of the source. It takes at most half of the memory that is free without it.
+func (n *ingestor) openWindow() {
+	n.awaiting = stopwatch.New()
+	n.window.Awaiting = func(on bool) {
+		if on {
+			n.awaiting.Begin(message.OccupationSink)
+		} else {
+			n.awaiting.Begin(message.OccupationIdle)
+		}
+	}
+	if d := n.plan.Delivery; d.Mode == revision.AckModeParallel && d.Window == ack.ElasticWindow {
+		budget := n.task.env.Budget
+		n.window.Free = func() int64 { return min(budget.Free(), mostStaged) }
+	}
+}
+
+// awaitingPercent returns how much of the recent time the source has only waited for outcomes.
+func (n *ingestor) awaitingPercent() uint8 {
+	var part, whole int64
+	for _, reading := range n.awaiting.Read() {
+		if whole += reading.Recent; reading.Occupation == message.OccupationSink {
+			part = reading.Recent
+		}
+	}
+	return uint8(100 * part / max(whole, 1))
+}
+
+// urge is the Wake of every ack.Lingering of the task.
+func (t *Task) urge() {
+	t.hurried.Store(true)
+	t.wakeUp()
+}
+
+// heedSources lets the sources hurry the rows in the inputs and routes.
+func (t *Task) heedSources() {
+	for b := range t.buffers() {
+		b.buffer.Lingering.Wake = t.urge
+	}
+	for _, out := range t.outputs {
+		if out.order != nil {
+			out.buffer.Lingering.Wake = nil // the time decides which rows are sorted together
+		}
+	}
+}
+
+// hurry passes on the rows without which a source cannot go on. It first takes what is queued, so that all leaves together.
+func (t *Task) hurry(ctx context.Context) {
+	if !t.hurried.Load() {
+		return
+	}
+	for left := t.Queued(); left > 0 && t.step(ctx); left-- {
+	}
+	t.hurried.Store(false)
+	for i, in := range t.inputs {
+		if in.collect.buffer != nil && in.collect.buffer.Lingering.Hurried() {
+			t.processCollected(ctx, i)
+		}
+	}
+	t.work.hurry(ctx)
+	for out := range t.buffered() {
+		if out.buffer != nil && out.buffer.Lingering.Hurried() {
+			out.flushAll(ctx)
+		}
+	}
+}
+
+func (e *emitter) hurry(ctx context.Context) {
+	if e.buffer.Lingering.Hurried() || e.stage.lingering.Hurried() {
+		e.publishAll(ctx)
+	}
+	if e.stage.lingering.Hurried() {
+		e.commit(ctx)
+	}
+}
+
+func (n *inferencer) hurry(ctx context.Context) {
+	if n.buffer.Lingering.Hurried() {
+		n.flush(ctx)
+	}
+}
