@@ -37,6 +37,33 @@ func TestWarningOfAResultThatDependsOnItsBatch(t *testing.T) {
 	require.Contains(t, describe(text, checker.Warnings()), `1 "min" depends_on_batch`)
 }
 
+func TestWarningsOfAModeThatDoesNotSuitItsEmitter(t *testing.T) {
+	const (
+		kafka    = "KAFKA log TOPIC t OFFSET BY DOMAIN MODE %s ON QUIESCE SUSPEND"
+		endpoint = "ENDPOINT '/r' MODE %s ON QUIESCE REJECT RETRY AFTER 1s"
+		files    = "EMITTER e FROM passed TO PARQUET ON FOLDER disk LOCATION 'm' COMMIT EACH 1m MAX SIZE 1MiB"
+		table    = "EMITTER e FROM passed TO POSTGRES db INSERT TO TABLE t"
+	)
+	for _, c := range [][4]string{
+		{kafka, "ACK SEQUENTIAL", files, "narrow_source: ACK SEQUENTIAL makes the graph crawl, because it lets only few records into each commit of emitter 'e' (write MODE ACK PARALLEL"},
+		{kafka, "ACK PARALLEL MAX 500", files, "narrow_source: ACK PARALLEL MAX 500"},
+		{kafka, "ACK SEQUENTIAL", table, "each transaction of emitter 'e'"},
+		{kafka, "ACK SEQUENTIAL", "DETACHED " + files, "valid"},
+		{kafka, "ACK PARALLEL MAX 500", table, "valid"},
+		{kafka, "ACK PARALLEL ACK TIMEOUT 1s", files, "valid"},
+		{kafka, "NO_ACK", files, "valid"},
+		{endpoint, "ACK PARALLEL", files, "valid"},
+		{endpoint, "ACK PARALLEL ACK TIMEOUT 10s", files, "late_commit: COMMIT EACH 1m of emitter 'e' comes later than ACK TIMEOUT 10s"},
+	} {
+		text := "CREATE CLIENT log TYPE KAFKA CONFIG {'bootstrap.servers' = 'h:1'}; CREATE CLIENT disk TYPE FOLDER CONFIG {'path' = '/lake'};" +
+			"CREATE CLIENT db TYPE POSTGRES CONFIG {'addr' = 'postgres://h/d'}; CREATE INGESTOR r FROM " + fmt.Sprintf(c[0], c[1]) + " DECODE JSON (n I64) INTO r;" +
+			"CREATE JUNCTION pass FROM r INTO passed; CREATE " + c[2] + ";"
+		checker := check.New(check.Options{})
+		require.Empty(t, checker.Script(text, unwatched))
+		require.Contains(t, describe(text, checker.Warnings()), c[3], c)
+	}
+}
+
 // describe returns a line per mistake: the statement, the text at fault, the code, the message.
 func describe(text string, findings []check.Finding) string {
 	var out strings.Builder

@@ -48,3 +48,14 @@ func TestDroppedRecordsAreSilenceUnlessTheyAreABacklog(t *testing.T) {
 	lap(100)
 	require.Equal(t, 98*second, s.Stalled())
 }
+
+func TestRowsBehindASettledOffsetHoldTheWatermark(t *testing.T) {
+	s, _ := started(true)
+	for i := range int64(3) {
+		s.Survey()([]int32{0})
+		s.Observe(0, 2*i+1, 2*i+2, []int64{(40 + i) * second}, nil)
+	}
+	s.Survey()([]int32{0})
+	s.SettleTo(0, 5)
+	require.Equal(t, 41*second, s.Watermark())
+}

@@ -160,7 +160,7 @@
   lane: waiting
   tests:
     - packages: [./runtime/connector/rabbitmq, ./runtime/connector/connectortest, ./tools/test/scenario]
-      run: ^Test(WhatIsParticularToTheBroker|RabbitMQ)$|Conforms/^RABBITMQ
+      run: ^Test(WhatIsParticularToTheBroker|RabbitMQ)$|Conforms/^RABBITMQ|^TestMatrix$/^RABBITMQ
 - target: clickhouse
   tier: full
   when: [runtime/connector/clickhouse]

@@ -14,6 +14,7 @@ import (
 	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/connector"
 )
 
@@ -101,6 +102,9 @@ func sourceCases(t *testing.T, declared *driver.Source, mode revision.AckMode) m
 	}
 	if mode != revision.AckModeNoAck && declared.Name != driver.Endpoint { // the sender repeats a request
 		cases["repeats a failed record"] = (*sourceTest).failed
+		if mode == revision.AckModeParallel {
+			cases["reads on while records wait for a commit"] = (*sourceTest).deferred
+		}
 		cases["repeats after a timeout"] = (*sourceTest).silent
 		cases["leaves an unsettled record to its successor"] = (*sourceTest).unsettled
 	}
@@ -273,6 +277,21 @@ func (s *sourceTest) failed() {
 	const ms = time.Millisecond
 	require.Equal(s.t, []time.Duration{ms, 2 * ms, 4 * ms, 4 * ms}, s.graph.Backoffs())
 	require.NoError(s.t, s.graph.State())
+}
+
+func (s *sourceTest) deferred() {
+	commit := make(chan struct{})
+	s.config.Window, s.graph.Outcome = &ack.Window{}, func(record string, before int) (<-chan struct{}, error) {
+		return commit, map[bool]error{true: ErrFailed}[record == "1" && before == 0]
+	}
+	s.config.Window.Expect(time.Minute)
+	s.start()
+	for n := range 2 {
+		s.send(numbers(2)[n])
+		s.expect(numbers(n + 1)...)
+	}
+	close(commit)
+	s.expect("0", "1", "1")
 }
 
 // stall leaves the first delivery of a record without an outcome.

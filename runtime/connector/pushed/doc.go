@@ -8,6 +8,7 @@
 // next source of the ingestor. The connections pass to that source too when the subscription stays the same.
 //
 // A system that is asked for its messages, such as a stream, is served in the same way; Loans keeps its receipts.
+// One that stops at its own limit of open messages is found out by its silence, and their commit then begins.
 //
 // Main types: Subscription, Inbox, Message, Loans. Main function: NewSource.
 package pushed
