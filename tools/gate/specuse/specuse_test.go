@@ -6,6 +6,7 @@ import (
 	"go/token"
 	"io/fs"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,6 +22,9 @@ var product = []string{"cmd", "controlplane", "grammar", "runtime"}
 type uses struct {
 	// read are the names selected from settings, measured those selected from metrics.
 	read, measured map[string]bool
+	// configured are the folders that import the settings of clients, and selected has the names that each folder selects.
+	configured []string
+	selected   map[[2]string]bool
 	// failures are the failures that are made. Comparing a code raises nothing.
 	failures map[string]bool
 	// machines are the machines of which an event is named.
@@ -53,6 +57,18 @@ func TestEverySettingIsRead(t *testing.T) {
 		for _, name := range settings {
 			if !used.read[name] {
 				t.Errorf("nothing reads the setting %s of %s", name, program)
+			}
+		}
+	}
+}
+
+func TestEverySettingOfAClientIsRead(t *testing.T) {
+	used, file := collect(t), filepath.Join(root, "generated", "clientconfig", "clientconfig.go")
+	for _, client := range structs(t, file) {
+		for _, name := range fields(t, file, client) {
+			read := slices.ContainsFunc(used.configured, func(folder string) bool { return used.selected[[2]string{folder, name}] })
+			if !read {
+				t.Errorf("nothing reads the setting %s of %s", name, client)
 			}
 		}
 	}
@@ -98,11 +114,11 @@ func TestEveryMachineRuns(t *testing.T) {
 // collect reads all handwritten code but its tests.
 func collect(t *testing.T) uses {
 	t.Helper()
-	used := uses{read: map[string]bool{}, measured: map[string]bool{}, failures: map[string]bool{}, machines: map[string]bool{}}
+	used := uses{read: map[string]bool{}, measured: map[string]bool{}, failures: map[string]bool{}, machines: map[string]bool{}, selected: map[[2]string]bool{}}
 	for _, tree := range product {
 		err := filepath.WalkDir(filepath.Join(root, tree), func(path string, entry fs.DirEntry, err error) error {
 			if err == nil && !entry.IsDir() && strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go") {
-				used.add(parse(t, path))
+				used.add(filepath.Dir(path), parse(t, path))
 			}
 			return err
 		})
@@ -111,7 +127,10 @@ func collect(t *testing.T) uses {
 	return used
 }
 
-func (u *uses) add(file *ast.File) {
+func (u *uses) add(folder string, file *ast.File) {
+	if imports(file, "nervix/generated/clientconfig") {
+		u.configured = append(u.configured, folder)
+	}
 	settings, metrics := imports(file, "nervix/generated/setting"), imports(file, "nervix/generated/metric")
 	ast.Inspect(file, func(n ast.Node) bool {
 		switch found := n.(type) {
@@ -127,6 +146,7 @@ func (u *uses) add(file *ast.File) {
 			}
 		case *ast.SelectorExpr:
 			name, of := found.Sel.Name, strings.ToLower(owner(found.X))
+			u.selected[[2]string{folder, name}] = true
 			// A part may be handed both without naming their package.
 			u.read[name] = u.read[name] || settings || strings.HasSuffix(of, "settings")
 			u.measured[name] = u.measured[name] || metrics || strings.HasSuffix(of, "metrics")
