@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -64,23 +63,6 @@ type Options struct {
 	AwaitsPartition bool
 	// Conflict is needed only where it may delete. The rows of one Insert then all delete, or all store.
 	Conflict *revision.Conflict
-}
-
-// OptionsOf reads the settings of a client. It fails with failure.ConnectorSetting.
-func OptionsOf(settings connector.Settings) (o Options, err error) {
-	if text := strings.TrimSpace(settings.Get("timeout_ms")); text != "" {
-		milliseconds, err := strconv.ParseUint(text, 10, 31)
-		if err != nil || milliseconds == 0 {
-			return o, settings.Invalid("timeout_ms", "must be a number from 1 to 2147483647")
-		}
-		o.Timeout = time.Duration(milliseconds) * time.Millisecond
-	}
-	choice := strings.ToLower(strings.TrimSpace(settings.Get("missing_partition")))
-	if choice != "" && choice != "fail" && choice != "wait" {
-		return o, settings.Invalid("missing_partition", "must be fail or wait")
-	}
-	o.AwaitsPartition = choice == "wait"
-	return o, nil
 }
 
 type sink struct {

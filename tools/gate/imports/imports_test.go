@@ -35,7 +35,7 @@ var guarded = []struct {
 	pattern   string
 	importers []string
 }{
-	{"runtime/connector/remote", []string{"runtime/connector/*", "runtime/codec/confluent"}},
+	{"runtime/connector/remote", []string{"runtime/connector/*"}},
 	{"runtime/connector/clienttls", []string{"runtime/connector/*", "runtime/codec/confluent", "controlplane", "cmd", "tools"}},
 	{"runtime/connector/amazon", []string{"runtime/connector/*"}},
 	// The credential packages of the clouds are large, and read the environment.
