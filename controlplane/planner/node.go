@@ -119,6 +119,9 @@ func (t *tables) ingestor(m *contract.Ingestor) *revision.Ingestor {
 	if endpoint, is := m.Model.Source.(*model.EndpointSource); is && endpoint.Ack != nil {
 		lowered.Delivery = sourceDelivery(&model.AckParallel{Max: endpoint.Ack.Max, Timeout: endpoint.Ack.Timeout})
 	}
+	if poll, is := m.Model.Source.(*model.HTTPSource); is && poll.Cursor != nil {
+		lowered.Delivery.Mode = revision.AckModeParallel // the cursor waits for the outcome of its records, however long
+	}
 	if client, is := lowered.Source.(*revision.ClientSource); is {
 		t.sealIngestor(&client.Exchange, m.Model)
 	}

@@ -13,7 +13,6 @@ import (
 	"strings"
 	"time"
 
-	"nervix/generated/checkpoint"
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
 	"nervix/runtime/codec/jaq"
@@ -36,8 +35,8 @@ type pages struct {
 	again time.Time
 	seen  map[[sha256.Size]byte]bool // the pages of this poll
 	// found is the latest cursor of this poll, and reached that of the last whole one.
-	found, reached, saved string
-	loaded                bool
+	found, reached string
+	loaded         bool
 }
 
 func newPages(p *poller, plan *revision.HTTPSource, method string) *pages {
@@ -46,7 +45,7 @@ func newPages(p *poller, plan *revision.HTTPSource, method string) *pages {
 		g.next = jaq.NewScript(plan.Page.Program)
 	}
 	if plan.Cursor != nil {
-		g.cursor, p.save = jaq.NewScript(plan.Cursor.Program), g.saveCursor
+		g.cursor, p.trail = jaq.NewScript(plan.Cursor.Program), newTrail(&p.config, g.scope(), &g.reached)
 	}
 	return g
 }
@@ -55,19 +54,6 @@ func newPages(p *poller, plan *revision.HTTPSource, method string) *pages {
 func (g *pages) scope() string {
 	request := sha256.Sum256([]byte(origin(g.endpoint) + g.endpoint.RequestURI() + " " + g.body))
 	return fmt.Sprintf("%s %s %x", g.config.Client.Name, g.plan.Cursor.Parameter, request[:8])
-}
-
-func (g *pages) saveCursor(ctx context.Context) {
-	if g.reached == g.saved || g.config.Offsets == nil {
-		return
-	}
-	warning := ""
-	if err := g.config.Offsets.Save(ctx, &checkpoint.Offsets{Topic: g.scope(), Cursor: g.reached}); err == nil {
-		g.saved = g.reached
-	} else if !errors.Is(ctx.Err(), context.Canceled) { // the end of the source tries once more
-		warning = "the cursor is not saved, so a restart repeats records: " + err.Error()
-	}
-	g.config.Notices.Warn("saving", warning)
 }
 
 // turn asks for one page. After a failure that may pass it asks for the same again, and after another the poll begins anew.
@@ -104,7 +90,7 @@ func (g *pages) begin(ctx context.Context) error {
 			return err
 		}
 		if g.loaded = true; stored != nil && stored.Topic == g.scope() {
-			g.reached, g.saved = stored.Cursor, stored.Cursor
+			g.reached = stored.Cursor
 		} else if stored != nil && stored.Cursor != "" {
 			g.config.Notices.Warn("cursor", "the stored cursor belongs to another request, so the polls have begun anew")
 		}

@@ -30,8 +30,8 @@ type poller struct {
 	config connector.SourceConfig
 	// ask makes one request, and returns when the next is due. An error is a *connector.Postponed if the server has refused.
 	ask func(context.Context) (polled, time.Time, error)
-	// save stores the cursor, once all records before it are admitted; it is nil without one.
-	save    func(context.Context)
+	// trail is nil without a cursor.
+	trail   *trail
 	backoff connector.Backoff
 	due     time.Time
 
@@ -102,6 +102,9 @@ func (p *poller) Run(ctx context.Context, admission connector.Admission) error {
 	p.running, p.admission = ctx, admission
 	p.ReportTo(admission)
 	defer p.config.Holding.Watch(func() int64 { return p.queue.Bytes() + p.size.Load() })()
+	if p.trail != nil {
+		defer p.trail.start(ctx, admission)()
+	}
 	defer p.leave()
 	defer time.AfterFunc(startupTimeout, p.MarkReady).Stop()
 	p.poll()
@@ -125,10 +128,8 @@ func (p *poller) leave() {
 	for r, more := p.answer.next(); more; r, more = p.answer.next() {
 		p.queue.Add(r, len(r.payload))
 	}
-	if p.save != nil {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(p.running), startupTimeout)
-		defer cancel()
-		p.saveIfAdmitted(ctx)
+	if p.trail != nil {
+		p.markIfAdmitted()
 		return
 	}
 	for records := range slices.Chunk(p.queue.Rest(), connector.GroupRecords) {
@@ -152,6 +153,7 @@ func (p *poller) Next(ctx context.Context) (record, int, error) {
 		if r, found := p.answer.next(); found {
 			return r, len(r.payload), nil
 		}
+		p.markIfAdmitted()
 		if p.size.Store(0); ctx.Err() != nil || !clock.Sleep(ctx, time.Until(p.due)) {
 			return record{}, 0, context.Cause(ctx)
 		}
@@ -159,16 +161,14 @@ func (p *poller) Next(ctx context.Context) (record, int, error) {
 	}
 }
 
-func (p *poller) saveIfAdmitted(ctx context.Context) {
-	if p.save != nil && len(p.queue.Rest()) == 0 {
-		p.save(ctx)
+func (p *poller) markIfAdmitted() {
+	if p.trail != nil && len(p.queue.Rest()) == 0 {
+		p.trail.mark()
 	}
 }
 
-// poll asks once, and sets the time of the next poll. Nobody acknowledges a record, so the cursor is saved as late as
-// here, when its records have had the most time to pass the graph.
+// poll asks once, and sets the time of the next poll.
 func (p *poller) poll() {
-	p.saveIfAdmitted(p.running)
 	var err error
 	if p.answer, p.due, err = p.ask(p.running); err == nil {
 		p.size.Store(int64(len(p.answer.body)))
@@ -196,8 +196,12 @@ func (p *poller) payloads(records []record) connector.Payloads {
 	return group
 }
 
-func (p *poller) Offer(ctx context.Context, records []record) error {
-	_, err := p.admission.Admit(ctx, p.payloads(records))
+func (p *poller) Offer(ctx context.Context, records []record) (err error) {
+	if p.trail != nil {
+		err = p.trail.admit(ctx, p.payloads(records))
+	} else {
+		_, err = p.admission.Admit(ctx, p.payloads(records))
+	}
 	if err == nil && p.lossy {
 		if p.lossy = false; p.up {
 			p.Report(nil, 0)
