@@ -70,7 +70,7 @@ type Position struct {
 	Log *ack.Log
 }
 
-// NoPartition marks a position that is only a topic.
+// NoPartition marks a position in a system without partitions. Only its topic is shown to users.
 const NoPartition = -1
 
 // Attempt is one try to bring a group of records through the graph.

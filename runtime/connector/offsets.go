@@ -31,6 +31,9 @@ type Partitioned interface {
 	Assignment() *Assignment
 }
 
+// EntryBits is how many low bits of the offset of a Redis entry have its sequence number. The others have its milliseconds.
+const EntryBits = 20
+
 // Grouped is a source whose offsets its system keeps.
 type Grouped interface {
 	Source
@@ -41,6 +44,7 @@ type Grouped interface {
 
 // Rewind takes a consumer group back to where a restored state stands. A source commits the offsets of the partitions that
 // are due, calls Finish, and only then reads them. So a crash repeats the rewind only while nothing has been read.
+// The consumer of a stream does not go back: it reports a gap if it stands further on.
 type Rewind interface {
 	// Due reports whether a partition has yet to go back. It does not wait, and may be out of date until Load has returned.
 	Due(partition int32) bool

@@ -13,7 +13,7 @@ import (
 
 // follow prepares for the records of an attempt to come again: by their positions, if their source has a log.
 func (n *ingestor) follow(root *ack.Root, positions []connector.Position) {
-	if len(positions) == 0 || positions[0].Log == nil {
+	if !slices.ContainsFunc(positions, func(at connector.Position) bool { return at.Log != nil }) {
 		if n.task.isAsked(needsMarks) && root.Len() > 0 {
 			end := n.task.progress.Attempt()
 			root.Notify(func() { end(root.Failed()) })
@@ -49,7 +49,7 @@ func (n *ingestor) observe(r *rows, positions []connector.Position) {
 	if !progress.Wanted() {
 		return
 	}
-	if len(positions) > 0 && positions[0].Partition == connector.NoPartition {
+	if len(positions) > 0 && positions[0].Partition == connector.NoPartition && positions[0].Offset == 0 {
 		positions = nil
 	}
 	if marked {
@@ -87,7 +87,7 @@ func observeRuns(progress *watermark.Source, positions []connector.Position, tim
 		for n < len(positions) && positions[n].Partition == first.Partition && positions[n].Offset >= positions[n-1].Offset {
 			n++
 		}
-		progress.Observe(first.Partition, first.Offset, positions[n-1].Offset, times[:n], marks)
+		progress.Observe(max(first.Partition, 0), first.Offset, positions[n-1].Offset, times[:n], marks)
 		positions, times, marks = positions[n:], times[n:], marks[min(n, len(marks)):]
 	}
 }

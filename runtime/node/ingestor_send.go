@@ -17,6 +17,7 @@ import (
 	"nervix/runtime/codec"
 	"nervix/runtime/columnar"
 	"nervix/runtime/columnar/header"
+	"nervix/runtime/connector"
 	"nervix/runtime/program"
 	"nervix/runtime/report"
 )
@@ -133,7 +134,7 @@ func (o *refusalRoute) recordColumns(refused []refusedRecord) []arrow.Array {
 		text(shape.RefusedRecordReason, record.reason.Error())
 		exact.Append(true)
 		exact.ValueBuilder().(*array.Uint8Builder).AppendValues(record.payload, nil)
-		if record.position == nil {
+		if record.position == nil || record.position.Partition == connector.NoPartition {
 			partition.AppendNull()
 			offset.AppendNull()
 		} else {

@@ -196,7 +196,7 @@ func (s *Source) Observe(number int32, first, last int64, times, marks []int64) 
 	s.update(func() {
 		p := s.partition(number)
 		if s.surveyed && first <= p.offset {
-			p.running, p.open = p.settled, p.open[:0] // a row that comes again is not late because of those behind it
+			p.goBack(first)
 		}
 		for row, at := range times {
 			if marks != nil {
@@ -213,6 +213,17 @@ func (s *Source) Observe(number int32, first, last int64, times, marks []int64) 
 			p.open = append(p.open, passed{last, p.running, p.groups})
 		}
 	})
+}
+
+// goBack forgets the rows from an offset on: one that comes again, or from a slower reader, is not late because of them.
+// Those before it stay, or readers that keep overtaking each other would never settle any.
+func (p *partition) goBack(offset int64) {
+	for len(p.open) > 0 && p.open[len(p.open)-1].offset >= offset {
+		p.open = p.open[:len(p.open)-1]
+	}
+	if p.running = p.settled; len(p.open) > 0 {
+		p.running = p.open[len(p.open)-1].running
+	}
 }
 
 func (s *Source) advance(p *partition, to int64) {
@@ -287,6 +298,13 @@ func (s *Source) Survey() (report func(behind []int32)) {
 	var bound int64
 	s.update(func() { s.surveyed, bound = true, s.idle() })
 	return func(behind []int32) { s.update(func() { s.bound, s.behind = bound, behind }) }
+}
+
+// Doubt is a report that nobody can tell which partitions have records to read.
+func (s *Source) Doubt() {
+	if s.Dated() {
+		s.Survey()([]int32{-1})
+	}
 }
 
 // Watermark returns the time up to which the source has admitted every row that is not late.

@@ -46,6 +46,20 @@ func TestIdleSourceFollowsTheClockByItsDelay(t *testing.T) {
 	require.Equal(t, 15*second-jitter, s.Watermark())
 }
 
+// One of two readers is always a group ahead, and has the latest one open when the system is asked.
+func TestReadersThatOvertakeEachOtherMoveTheWatermark(t *testing.T) {
+	s, _ := started(true)
+	s.Doubt()
+	for _, offset := range []int64{2, 1, 4, 3, 6, 5} {
+		marks := []int64{0}
+		s.Observe(0, offset, offset, []int64{offset * second}, marks)
+		require.Less(t, marks[0], offset*second)
+	}
+	s.SettleTo(0, 4)
+	s.Survey()([]int32{0})
+	require.Equal(t, 3*second, s.Watermark())
+}
+
 func TestFastSenderCountsWhenItsTimeHasCome(t *testing.T) {
 	s, c := started(true)
 	s.Observe(0, 0, 0, []int64{10 * second, c.now + 5*second}, nil)

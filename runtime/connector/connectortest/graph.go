@@ -36,6 +36,7 @@ type Graph struct {
 	unready  error
 	backoffs []time.Duration
 	gate     chan struct{}
+	state    state
 }
 
 // Admit records a group.
@@ -70,7 +71,9 @@ func (g *Graph) Admit(ctx context.Context, payloads connector.Payloads) (connect
 		if g.Outcome != nil {
 			attempt.settled[i], attempt.errs[i] = g.Outcome(text, g.seen[text])
 		}
-		g.seen[text]++
+		if g.seen[text]++; payloads.Positions != nil {
+			g.state.add(text, payloads.Positions[i])
+		}
 		g.records = append(g.records, text)
 		if len(payloads.Headers) > 0 {
 			g.headers = append(g.headers, slices.Clone(payloads.Headers[min(i, len(payloads.Headers)-1)]))

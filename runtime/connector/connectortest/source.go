@@ -105,6 +105,10 @@ func sourceCases(t *testing.T, declared *driver.Source, mode revision.AckMode) m
 		if mode == revision.AckModeParallel {
 			cases["reads on while records wait for a commit"] = (*sourceTest).deferred
 		}
+		if !slices.Contains(unnumbered, declared.Name) {
+			cases["state counts each record once"] = (*sourceTest).countedOnce
+			cases["the watermark waits for an open record"] = (*sourceTest).watermarkWaits
+		}
 		cases["repeats after a timeout"] = (*sourceTest).silent
 		cases["leaves an unsettled record to its successor"] = (*sourceTest).unsettled
 	}

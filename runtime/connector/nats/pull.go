@@ -13,6 +13,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"nervix/generated/failure"
+	"nervix/runtime/ack"
 	"nervix/runtime/connector/pushed"
 )
 
@@ -57,6 +58,9 @@ type puller struct {
 	known map[loan]bool
 	// latest is the sequence of the consumer in the last message.
 	latest uint64
+	// log is that of the present pull, and checked tells that the consumer was looked up during it.
+	log     *ack.Log
+	checked bool
 }
 
 func newPuller(d *durable, conn *connection, info *jetstream.ConsumerInfo, loans *pushed.Loans[loan], inbox *pushed.Inbox) *puller {
@@ -120,7 +124,8 @@ func (p *puller) advance() error {
 	body, _ := json.Marshal(request{ // numbers always have a form
 		Batch: p.asked, Expires: min(pullTime, cmp.Or(config.MaxRequestExpires, pullTime)), MaxBytes: min(bytes, cmp.Or(config.MaxRequestMaxBytes, bytes)),
 	})
-	p.batch = p.asked
+	p.log, _ = p.stream.Log()
+	p.batch, p.checked = p.asked, false
 	p.late.Reset(2 * pullTime)
 	return p.conn.PublishRequest(jetstream.DefaultAPIPrefix+"CONSUMER.MSG.NEXT."+p.plan.Stream+"."+p.plan.Consumer, p.reply, body)
 }
@@ -146,10 +151,13 @@ func (p *puller) take(ctx context.Context, message *nats.Msg) error {
 		return &failure.BrokerProtocol{Protocol: "JetStream", Reason: "a message has no position"}
 	}
 	// Only a pull that waits is told of a deletion. Between two pulls the consumer may have been made again.
-	if facts.Sequence.Consumer <= p.latest {
+	offset := int64(facts.Sequence.Stream)
+	if facts.Sequence.Consumer <= p.latest || !p.checked && offset < p.log.Committed.Load() {
 		if _, err := p.attach(ctx, p.conn); err != nil {
 			return err
 		}
+		p.log, _ = p.stream.Log()
+		p.checked = true
 	}
 	p.latest = facts.Sequence.Consumer
 	identity := loan{sequence: facts.Sequence.Stream, stored: facts.Timestamp.UnixNano()}
@@ -161,12 +169,12 @@ func (p *puller) take(ctx context.Context, message *nats.Msg) error {
 	if p.known != nil {
 		p.known[identity] = true
 	}
-	taken := pushed.Message{Payload: message.Data, Topic: []byte(message.Subject)}
+	taken := pushed.Message{Payload: message.Data, Topic: []byte(message.Subject), Log: p.log, Offset: offset, Written: identity.stored}
 	if p.config.Headers {
 		taken.Headers = headers(message)
 	}
 	identity.reply = message.Reply
-	p.inbox.Put(ctx, p.loans.Lend(identity, taken))
+	p.inbox.Put(ctx, p.stream.Lend(p.loans, identity, taken))
 	return nil
 }
 

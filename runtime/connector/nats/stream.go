@@ -14,6 +14,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/pushed"
 )
@@ -26,7 +27,7 @@ type durable struct {
 	*dialer
 	config connector.SourceConfig
 	plan   revision.JetStreamSource
-	loans  []*pushed.Loans[loan] // of each instance
+	stream *pushed.Stream[loan]
 
 	mu      sync.Mutex
 	created time.Time // of the consumer; zero until it was seen
@@ -52,13 +53,10 @@ func OpenStream(_ context.Context, config connector.SourceConfig) (connector.Sou
 	if err != nil {
 		return nil, err
 	}
-	d := &durable{dialer: dialer, config: config, plan: *plan}
+	d := &durable{dialer: dialer, config: config, plan: *plan, stream: pushed.NewStream[loan](config, plan.Instances, plan.Stream, plan.Consumer)}
 	d.plan.Client = 0 // an index of one revision
-	for range plan.Instances {
-		d.loans = append(d.loans, pushed.NewLoans[loan](config.Delivery))
-	}
 	return pushed.NewSource(config, pushed.Subscription{
-		Instances: len(d.loans), Keeps: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
+		Instances: len(d.stream.Loans), Stream: d.stream, Keeps: true, Throttles: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
 		Key: streamKey{d.plan, pushed.MostLoans(config.Delivery), config.Headers}, Receive: d.receive,
 	}), nil
 }
@@ -96,7 +94,35 @@ func (d *durable) receive(ctx context.Context, instance int, inbox *pushed.Inbox
 		}
 		return err
 	}
-	return newPuller(d, conn, info, d.loans[instance], inbox).run(ctx, denied, subscribed)
+	if instance == 0 {
+		var surveying sync.WaitGroup
+		defer surveying.Wait()
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		surveying.Go(func() { d.survey(ctx, conn) })
+	}
+	return newPuller(d, conn, info, d.stream.Loans[instance], inbox).run(ctx, denied, subscribed)
+}
+
+// survey asks where the consumer stands, until the context ends. The pulls meet the same failures, and report them.
+func (d *durable) survey(ctx context.Context, conn *connection) {
+	for js, err := jetstream.New(conn.Conn); err == nil && clock.Sleep(ctx, pushed.SurveyInterval); {
+		if watched, _ := d.stream.Watched(); watched {
+			hear := d.stream.Ask()
+			if consumer, err := js.Consumer(ctx, d.plan.Stream, d.plan.Consumer); err == nil {
+				hear(standingOf(consumer.CachedInfo()))
+			}
+		}
+	}
+}
+
+// standingOf names the life by the consumer, which ends with its stream: asking for the stream would take another permission.
+// A restart of the server changes the time of its making slightly. The description tells those of one second apart.
+func standingOf(info *jetstream.ConsumerInfo) pushed.Standing {
+	return pushed.Standing{
+		Life:  strconv.FormatInt(info.Created.Unix(), 10) + " " + info.Config.Description,
+		Floor: int64(info.AckFloor.Stream) + 1, Next: int64(info.Delivered.Stream) + 1, Pending: info.NumAckPending > 0, Drained: info.NumPending == 0,
+	}
 }
 
 // attach finds or makes the consumer.
@@ -107,14 +133,19 @@ func (d *durable) attach(ctx context.Context, conn *connection) (*jetstream.Cons
 	if err != nil {
 		return nil, err
 	}
+	hear := d.stream.Ask()
 	consumer, err := js.Consumer(ctx, d.plan.Stream, d.plan.Consumer)
 	missing := errors.Is(err, jetstream.ErrConsumerNotFound)
 	if missing {
 		consumer, err = js.CreateConsumer(ctx, d.plan.Stream, jetstream.ConsumerConfig{
 			Durable: d.plan.Consumer, FilterSubject: d.plan.Subject, AckPolicy: jetstream.AckExplicitPolicy, AckWait: ackWait,
+			Description: "made by Nervix at " + time.Now().UTC().Format(time.RFC3339Nano),
 			// The messages that a crashed node has left count too.
-			MaxAckPending: max(1000, 2*len(d.loans)*pushed.MostLoans(d.config.Delivery)), MaxWaiting: max(512, 2*len(d.loans)),
+			MaxAckPending: 2 * len(d.stream.Loans) * pushed.OpenLimit, MaxWaiting: max(512, 2*len(d.stream.Loans)),
 		})
+	}
+	if errors.Is(err, jetstream.ErrConsumerExists) { // another instance was quicker
+		consumer, err = js.Consumer(ctx, d.plan.Stream, d.plan.Consumer)
 	}
 	if err != nil {
 		return nil, explainRequest(err)
@@ -130,7 +161,8 @@ func (d *durable) attach(ctx context.Context, conn *connection) (*jetstream.Cons
 		}
 	}
 	d.found(consumer.CachedInfo(), missing)
-	return consumer.CachedInfo(), nil
+	hear(standingOf(consumer.CachedInfo()))
+	return consumer.CachedInfo(), d.stream.Compare(ctx)
 }
 
 func filtersOf(config *jetstream.ConsumerConfig) []string {
@@ -169,7 +201,7 @@ func (d *durable) found(info *jetstream.ConsumerInfo, made bool) {
 	anew := info.Created.Sub(d.created).Abs() > time.Second || made && !info.Created.Equal(d.created)
 	if anew && !d.created.IsZero() {
 		notices.Gap(0, "the consumer was deleted and made again; the stream is read from its start, and what it no longer has is missing")
-		for _, loans := range d.loans {
+		for _, loans := range d.stream.Loans {
 			loans.Void() // a receipt names a sequence, which a stream that was made again gives to another message
 		}
 	}

@@ -27,6 +27,7 @@ func TestAReceiptOfADeletedStreamAcknowledgesNothingInTheNext(t *testing.T) {
 	close(settled["old"])
 	eventually(t, func() bool { return len(graph.Records()) == 2 })
 	end()
+	require.Equal(t, []string{"old", "new"}, graph.Counted())
 	successor := &connectortest.Graph{}
 	s.consume("", successor)
 	s.add("last")

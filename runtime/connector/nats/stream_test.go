@@ -10,6 +10,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
+	"nervix/runtime/connector/pushed"
 )
 
 // stored is the stream IN of the subjects in.*.
@@ -56,6 +57,7 @@ func (s *stored) settles(graph *connectortest.Graph, records ...string) {
 		return err == nil && len(graph.Records()) >= len(records) && consumer.CachedInfo().NumAckPending == 0
 	})
 	require.Equal(s.t, records, graph.Records())
+	require.Equal(s.t, records, graph.Counted())
 }
 
 func TestMessagesThatTheLimitsDeleteAreCounted(t *testing.T) {
@@ -68,6 +70,7 @@ func TestMessagesThatTheLimitsDeleteAreCounted(t *testing.T) {
 		return err == nil && consumer.CachedInfo().NumAckPending == 2
 	})
 	s.add("lost", "lost", "c", "d", "e")
+	<-time.After(3 * pushed.SurveyInterval) // the floor of the consumer passes the two that are still here
 	release()
 	s.settles(graph, "a", "b", "c", "d", "e")
 	require.Len(t, s.heard.Gaps(), 1)

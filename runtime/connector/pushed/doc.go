@@ -7,8 +7,9 @@
 // Every message is admitted, counted as dropped, left to a system that delivers it again, or passed to the
 // next source of the ingestor. The connections pass to that source too when the subscription stays the same.
 //
-// A system that is asked for its messages, such as a stream, is served in the same way; Loans keeps its receipts.
+// A system that is asked for its messages, such as a stream, is served in the same way; Loans keeps its receipts,
+// and Stream its position.
 // One that stops at its own limit of open messages is found out by its silence, and their commit then begins.
 //
-// Main types: Subscription, Inbox, Message, Loans. Main function: NewSource.
+// Main types: Subscription, Inbox, Message, Loans, Stream. Main function: NewSource.
 package pushed

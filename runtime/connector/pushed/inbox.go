@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"nervix/runtime/ack"
 	"nervix/runtime/connector"
 )
 
@@ -29,6 +30,9 @@ type Message struct {
 	// From is nil unless the system waits for an acknowledgement. Number counts such messages of a connection.
 	From   Acknowledger
 	Number uint64
+	// Offset is 0 outside a Stream. Log is nil unless the offset stands for this message alone. Written is in Unix nanoseconds, or 0.
+	Log             *ack.Log
+	Offset, Written int64
 	// Kept tells that the system delivers the message again unless it is acknowledged.
 	Kept bool
 }

@@ -37,6 +37,7 @@ type link struct {
 	receivers sync.WaitGroup
 	tried     sync.WaitGroup // done when each instance has made its first attempt
 	notices   *connector.Notices
+	stream    positioned        // nil without one
 	version   [sha256.Size]byte // of the client, whose files the connections have read
 	// attempted is closed when the first attempt of instance 0 has ended, and stands when it has subscribed.
 	attempted, stands chan struct{}
@@ -51,7 +52,7 @@ type link struct {
 func newLink(ctx context.Context, owner *source) *link {
 	count := owner.subscription.Instances + owner.subscription.Leavers
 	l := &link{owner: owner, faults: make([]fault, 2*count), notices: owner.config.Notices, attempted: make(chan struct{}), stands: make(chan struct{})}
-	l.version = connector.Version(owner.config.Client)
+	l.version, l.stream = connector.Version(owner.config.Client), owner.subscription.Stream
 	ctx, l.stop = context.WithCancel(context.WithoutCancel(ctx))
 	for n := range count {
 		var overrun func(uint64)
@@ -81,6 +82,9 @@ func (l *link) adopt(owner *source) {
 	l.uncount()
 	owner.config.Notices.Inherit(l.notices)
 	l.owner, l.uncount = owner, owner.config.Holding.Watch(l.holds)
+	if l.stream != nil {
+		l.stream.serve(owner.config.Progress)
+	}
 	clear(l.faults[len(l.inboxes):])
 	l.report(fault{})
 }
@@ -208,6 +212,9 @@ func (l *link) report(f fault) {
 func (l *link) Close() {
 	l.stop()
 	l.receivers.Wait()
+	if l.stream != nil {
+		l.stream.close()
+	}
 	l.uncount()
 	config := &l.owner.config
 	// One source holds no more than this, and a row of them that admit nothing must not add up.
@@ -232,16 +239,25 @@ func payloads(earlier connector.Payloads, messages []Message, arrived int64) con
 			group.Headers[i] = messages[i].Headers
 		}
 	}
-	if size == 0 {
+	numbered := len(messages) > 0 && messages[0].Offset > 0
+	if size == 0 && !numbered {
 		return group
 	}
 	var topics strings.Builder
 	topics.Grow(size)
-	group.Topics = earlier.Topics[:0]
+	group.Topics, group.Positions = earlier.Topics[:0], earlier.Positions[:0]
 	for i := range messages {
-		start := topics.Len()
-		topics.Write(messages[i].Topic)
-		group.Topics = append(group.Topics, topics.String()[start:])
+		m, start := &messages[i], topics.Len()
+		topics.Write(m.Topic)
+		if topic := topics.String()[start:]; numbered {
+			at := connector.Position{Topic: topic, Partition: connector.NoPartition, Offset: m.Offset, Log: m.Log}
+			if m.Written != 0 {
+				at.Time = time.Unix(0, m.Written)
+			}
+			group.Positions = append(group.Positions, at)
+		} else {
+			group.Topics = append(group.Topics, topic)
+		}
 	}
 	return group
 }

@@ -21,7 +21,8 @@ type Loans[Receipt any] struct {
 
 	mu        sync.Mutex
 	open      []Receipt
-	collected uint64 // how many came before open
+	offsets   []int64 // of the open ones, in a Stream; 0 without a log
+	collected uint64  // how many came before open
 	settled   uint64
 	passed    uint64 // how many of the first take no room, because the window has grown by them
 	void      uint64 // how many of the first have no receipt any more
@@ -68,11 +69,26 @@ func (l *Loans[Receipt]) Unsettled() int {
 	return len(l.open) - int(l.settled-l.collected)
 }
 
+// lowest lowers an offset to those of the messages that have not succeeded yet.
+func (l *Loans[Receipt]) lowest(offset int64) int64 {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, open := range l.offsets[max(l.settled, l.void)-l.collected:] {
+		if open > 0 {
+			offset = min(offset, open)
+		}
+	}
+	return offset
+}
+
 // Lend notes a receipt, and returns the message as it is to be put into the inbox.
 func (l *Loans[Receipt]) Lend(receipt Receipt, message Message) Message {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.open = append(l.open, receipt)
+	l.open, l.offsets = append(l.open, receipt), append(l.offsets, 0)
+	if message.Log != nil {
+		l.offsets[len(l.offsets)-1] = message.Offset
+	}
 	message.From, message.Number, message.Kept = l, l.collected+uint64(len(l.open)), true
 	return message
 }
@@ -114,7 +130,7 @@ func (l *Loans[Receipt]) Collect(confirm func([]Receipt) error) error {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.open, l.collected = slices.Delete(l.open, 0, count), l.collected+uint64(count)
+	l.open, l.offsets, l.collected = slices.Delete(l.open, 0, count), slices.Delete(l.offsets, 0, count), l.collected+uint64(count)
 	return nil
 }
 

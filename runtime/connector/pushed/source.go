@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -33,6 +34,8 @@ type Subscription struct {
 	// Key is comparable. A successor with the same key and client takes over the connections. If only the number of
 	// instances differs, they end once its own have subscribed.
 	Key any
+	// Stream is a *Stream where the system numbers its messages, and otherwise nil.
+	Stream positioned
 	// Receive connects the numbered instance, calls subscribed once the system delivers to it, and puts messages
 	// into the inbox. It returns why the connection ended. After the end of the context it returns within a bounded
 	// time, having read what was on its way.
@@ -44,6 +47,7 @@ type source struct {
 	config       connector.SourceConfig
 	subscription Subscription
 	inboxBytes   int64
+	linked       atomic.Pointer[link]
 }
 
 // NewSource returns the source of a subscription.
@@ -56,6 +60,7 @@ func NewSource(config connector.SourceConfig, subscription Subscription) connect
 func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	s.ReportTo(admission)
 	l, relieved := s.link(ctx)
+	s.linked.Store(l)
 	var starting sync.WaitGroup
 	starting.Go(func() {
 		l.tried.Wait()
@@ -82,6 +87,14 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 		return nil
 	}
 	return err
+}
+
+// GroupOffsets implements connector.Grouped.
+func (s *source) GroupOffsets() (topicID []byte, offsets map[int32]int64) {
+	if l := s.linked.Load(); l != nil && l.stream != nil {
+		return l.stream.offsets()
+	}
+	return nil, nil
 }
 
 func (s *source) started() bool {

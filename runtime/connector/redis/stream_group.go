@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/gomodule/redigo/redis"
 )
@@ -38,7 +39,8 @@ func (c *consumer) join() error {
 func (c *consumer) miss() {
 	if c.existed.Swap(false) {
 		c.config.Notices.Gap(0, "the stream or its group is gone; the group begins anew, and entries that the stream no longer has are missing")
-		for _, loans := range c.group.loans {
+		c.unmarked.Add(1)
+		for _, loans := range c.stream.Loans {
 			loans.Void() // a producer that chooses the ids may use them again
 		}
 	}
@@ -65,6 +67,20 @@ func (c *consumer) findStrays() error {
 	return err
 }
 
+// renew keeps others from taking over entries that have long been in the graph, as before a commit of files.
+func (c *consumer) renew() error {
+	open := c.loans.Open()
+	if len(open) == 0 || time.Since(c.renewed) < c.abandoned/3 {
+		return nil
+	}
+	c.renewed = time.Now()
+	_, err := c.conn.Do("XCLAIM", redis.Args{c.plan.Stream, c.plan.Group, c.name, 0}.AddFlat(open).Add("JUSTID")...)
+	if _, refused := errors.AsType[redis.Error](err); refused {
+		return nil // the next read tells of a stream that is gone
+	}
+	return err
+}
+
 // lent returns the ids that the instance has read and not acknowledged.
 func (c *consumer) lent() map[string]bool {
 	ids := map[string]bool{}
@@ -83,7 +99,7 @@ func (c *consumer) attend() error {
 	if _, refused := errors.AsType[redis.Error](err); refused && !hasCode(err, "NOPERM") {
 		return nil // the next read tells of a stream that is gone
 	} else if refused {
-		c.config.Notices.Warn("trimming", "the user may not run XINFO and XGROUP, so nothing tells of entries that are trimmed before they are read")
+		c.config.Notices.Warn("trimming", "the user may not run XINFO and XGROUP, so nothing tells of entries that are trimmed before they are read, and state can count entries twice after a crash")
 		return nil
 	}
 	return err
@@ -100,7 +116,7 @@ func (c *consumer) adopt() error {
 		name, idle := text(list(holder), 0), c.abandoned.Milliseconds()
 		suffix, own := strings.CutPrefix(name, c.prefix())
 		if instance, err := strconv.Atoi(suffix); own && err == nil {
-			if idle = 0; instance < len(c.group.loans) {
+			if idle = 0; instance < len(c.stream.Loans) {
 				continue
 			}
 		}
@@ -182,16 +198,16 @@ func (c *consumer) deficit() (missed, read int64, last string, _ error) {
 func (c *consumer) deletedUnread(stream map[string]any, last string) bool {
 	known := c.deleted
 	c.deleted, _ = redis.String(stream["max-deleted-entry-id"], nil)
-	return c.deleted != known && last != "0-0" && slices.Compare(numbersOf(c.deleted), numbersOf(last)) > 0
+	deleted, read := numbersOf(c.deleted), numbersOf(last)
+	return c.deleted != known && last != "0-0" && slices.Compare(deleted[:], read[:]) > 0
 }
 
 // numbersOf returns the time and the sequence number of an id.
-func numbersOf(id string) (numbers []uint64) {
-	for part := range strings.SplitSeq(id, "-") {
-		n, _ := strconv.ParseUint(part, 10, 64)
-		numbers = append(numbers, n)
-	}
-	return numbers
+func numbersOf(id string) [2]uint64 {
+	first, second, _ := strings.Cut(id, "-")
+	milliseconds, _ := strconv.ParseUint(first, 10, 64)
+	sequence, _ := strconv.ParseUint(second, 10, 64)
+	return [2]uint64{milliseconds, sequence}
 }
 
 // factsOf reads an answer of names and values.

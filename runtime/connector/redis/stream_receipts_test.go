@@ -39,4 +39,21 @@ func TestAnIDOfADeletedStreamAcknowledgesNothingInTheNext(t *testing.T) {
 	expect(t, graph, "old", "new")
 	end()
 	require.EqualValues(t, 1, pending(s), "the new entry has not succeeded")
+	require.Equal(t, []string{"old", "new"}, graph.Counted())
+}
+
+func TestStateDropsNoEntryOfAGroupThatWentBackOrOfAnIDThatDoesNotFit(t *testing.T) {
+	t.Parallel()
+	s, graph := redistest.New(t), &connectortest.Graph{}
+	ids := []string{"1-0", "1-2000000", "1-2000001", "2-0", "9000000000000000000-0", "9000000000000000001-0"}
+	for _, id := range ids {
+		s.Do("XADD", "in", id, "data", id)
+	}
+	consume(t, s, graph, time.Hour)
+	eventually(t, func() bool {
+		return len(graph.Records()) == len(ids) && graph.Positions()[0].Log.Committed.Load() > 1<<62
+	})
+	s.Do("XGROUP", "SETID", "in", "g", "0")
+	expect(t, graph, append(ids, ids...)...)
+	require.Equal(t, graph.Records(), graph.Counted())
 }

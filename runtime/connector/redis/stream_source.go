@@ -31,7 +31,9 @@ type group struct {
 	*dialer
 	config connector.SourceConfig
 	plan   revision.RedisStreamSource
-	loans  []*pushed.Loans[string] // the ids of each instance
+	stream *pushed.Stream[string] // the receipts are ids
+	// unmarked is the life of a group that cannot be marked. No other process has the same.
+	unmarked atomic.Int64
 	// existed tells that the group was there, and that no gap has told of its end.
 	existed atomic.Bool
 	// abandoned is how long an entry that another has read must be idle to be taken over.
@@ -64,13 +66,11 @@ func openGroup(config connector.SourceConfig, abandoned time.Duration) (connecto
 		return nil, err
 	}
 	d.streams = true
-	g := &group{dialer: d, config: config, plan: *plan, abandoned: abandoned}
+	g := &group{dialer: d, config: config, plan: *plan, abandoned: abandoned, stream: pushed.NewStream[string](config, plan.Instances, plan.Stream, plan.Group)}
 	g.plan.Client = 0 // an index of one revision
-	for range plan.Instances {
-		g.loans = append(g.loans, pushed.NewLoans[string](config.Delivery))
-	}
+	g.unmarked.Store(time.Now().UnixNano())
 	return pushed.NewSource(config, pushed.Subscription{
-		Instances: len(g.loans), Keeps: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
+		Instances: len(g.stream.Loans), Stream: g.stream, Keeps: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
 		Key: groupKey{g.plan, pushed.MostLoans(config.Delivery), config.Headers}, Receive: g.receive,
 	}), nil
 }
@@ -89,11 +89,14 @@ type consumer struct {
 	from string
 	// count bounds the next read.
 	count int
+	// drained tells that the last read has left no new entry.
+	drained bool
+	renewed time.Time
 }
 
 // receive implements pushed.Subscription.
 func (g *group) receive(ctx context.Context, instance int, inbox *pushed.Inbox, subscribed func()) (err error) {
-	c := &consumer{group: g, name: g.prefix() + strconv.Itoa(instance), loans: g.loans[instance], inbox: inbox, from: "0", count: 16}
+	c := &consumer{group: g, name: g.prefix() + strconv.Itoa(instance), loans: g.stream.Loans[instance], inbox: inbox, from: "0", count: 16, renewed: time.Now()}
 	if c.conn, err = g.dial(ctx); err != nil {
 		return err
 	}
@@ -101,6 +104,9 @@ func (g *group) receive(ctx context.Context, instance int, inbox *pushed.Inbox, 
 	defer context.AfterFunc(ctx, c.conn.cut)()
 	if err := c.join(); err != nil {
 		return err
+	}
+	if err = c.survey(c.stream.Ask()); err == nil {
+		err = c.stream.Compare(ctx)
 	}
 	tick := time.NewTicker(checkAge)
 	defer tick.Stop()
@@ -114,8 +120,20 @@ func (g *group) receive(ctx context.Context, instance int, inbox *pushed.Inbox, 
 		if err == nil {
 			err = c.loans.Collect(c.acknowledge)
 		}
+		if err == nil && due {
+			err = c.renew()
+		}
+		// The read is a part of the question: only it shows that no entry waits.
+		var hear func(pushed.Standing)
+		wait := block
+		if watched, asks := c.stream.Watched(); watched {
+			if wait = pushed.SurveyInterval; asks && instance == 0 {
+				hear = c.stream.Ask()
+			}
+		}
+		c.drained = false
 		if room := c.loans.Room(); err == nil && room > 0 {
-			if err = c.read(ctx, min(room, c.count)); err == nil && first {
+			if err = c.read(ctx, min(room, c.count), wait); err == nil && first {
 				subscribed()
 			}
 			due = isDue(tick)
@@ -126,11 +144,14 @@ func (g *group) receive(ctx context.Context, instance int, inbox *pushed.Inbox, 
 			select {
 			case <-c.loans.Settled:
 				due = isDue(tick)
-			case <-tick.C:
-				due = true
+			case <-time.After(wait):
+				due = isDue(tick)
 			case <-ctx.Done():
 				err = context.Cause(ctx)
 			}
+		}
+		if err == nil && hear != nil {
+			err = c.survey(hear)
 		}
 	}
 	if hasCode(err, "NOGROUP", "UNBLOCKED") {
@@ -171,14 +192,25 @@ func (c *consumer) acknowledge(ids []string) error {
 }
 
 // read takes pending entries of the consumer, and new ones once there are none.
-func (c *consumer) read(ctx context.Context, count int) error {
+func (c *consumer) read(ctx context.Context, count int, wait time.Duration) error {
+	log, next := c.stream.Log()
 	c.reading.RLock()
-	answer, err := c.conn.Do("XREADGROUP", "GROUP", c.plan.Group, c.name, "COUNT", count, "BLOCK", block.Milliseconds(), "STREAMS", c.plan.Stream, c.from)
+	answer, err := c.conn.Do("XREADGROUP", "GROUP", c.plan.Group, c.name, "COUNT", count, "BLOCK", wait.Milliseconds(), "STREAMS", c.plan.Stream, c.from)
 	c.reading.RUnlock()
 	if err != nil {
 		return err
 	}
 	entries, pending := list(answer, 0, 1), c.from != ">"
+	if len(entries) > 0 {
+		// The group may have been set back, or made again.
+		if first, fits := offsetOf(text(list(entries[0]), 0)); fits && (first < log.Committed.Load() || !pending && first < next) {
+			if err := c.survey(c.stream.Ask()); err != nil {
+				return err
+			}
+			log, _ = c.stream.Log()
+		}
+	}
+	c.drained = !pending && len(entries) < count
 	var open map[string]bool
 	if pending {
 		c.from, open = ">", c.lent()
@@ -200,7 +232,7 @@ func (c *consumer) read(ctx context.Context, count int) error {
 		default:
 			message := c.message(fields)
 			largest = max(largest, len(message.Payload))
-			c.inbox.Put(ctx, c.loans.Lend(id, message))
+			c.inbox.Put(ctx, c.stream.Lend(c.loans, id, located(message, id, log)))
 		}
 	}
 	if len(entries) > 0 {

@@ -17,8 +17,8 @@ const (
 	skipsSubject = "skips"
 )
 
-// skips follows the rows that a table has taken and not stored.
-type skips struct {
+// Skips follows the rows that a table has taken and not stored.
+type Skips struct {
 	notices       *connector.Notices
 	table         string
 	total, inARow int
@@ -27,14 +27,19 @@ type skips struct {
 	warned  chan struct{}
 }
 
-// note takes the result of a write.
-func (s *skips) note(rows, stored int) {
+// NewSkips returns those of a sink that has written nothing.
+func NewSkips(notices *connector.Notices, table string) Skips {
+	return Skips{notices: notices, table: table}
+}
+
+// Note takes the result of an Insert.
+func (s *Skips) Note(rows, stored int) {
 	if stored < rows {
 		s.total += rows - stored
 		s.notices.Show("skipped rows", strconv.Itoa(s.total))
 	}
 	if stored > 0 {
-		s.end()
+		s.End()
 	} else if s.inARow += rows; s.inARow >= skipsInARow && s.warning == nil {
 		warned := make(chan struct{})
 		s.warned, s.warning = warned, time.AfterFunc(skipsFor, func() {
@@ -45,8 +50,8 @@ func (s *skips) note(rows, stored int) {
 	}
 }
 
-// end notes that a row was stored, or that the sink closes.
-func (s *skips) end() {
+// End notes that a row was stored, or that the sink closes.
+func (s *Skips) End() {
 	if s.warning != nil && !s.warning.Stop() {
 		<-s.warned
 		s.notices.Warn(skipsSubject, "")
