@@ -160,7 +160,7 @@ type Place struct {
 	Rewound bool `json:"rewound,omitempty"`
 }
 
-// Group tells where a Kafka consumer group stood at the cut.
+// Group tells where a consumer group stood at the cut. A stream of JetStream or Redis is a topic with the partition 0.
 type Group struct {
 	Group    string `json:"group"`
 	Ingestor string `json:"ingestor"`
@@ -171,6 +171,8 @@ type Group struct {
 	Offsets map[int32]int64 `json:"offsets"`
 	// Unknown are the partitions in which the ingestor could not tell it, ascending.
 	Unknown []int32 `json:"unknown_partitions,omitempty"`
+	// Behind is the last position of a stream that was done, as its server writes it.
+	Behind string `json:"behind,omitempty"`
 }
 
 // The paths of entries.

@@ -142,6 +142,9 @@ func (d *Domain) UnsentRows() string {
 
 // String tells where the group stood.
 func (g Group) String() string {
+	if g.Behind != "" {
+		return fmt.Sprintf("consumer group '%s' of ingestor '%s' stood at %s/%s, the last record that was done", g.Group, g.Ingestor, g.Topic, g.Behind)
+	}
 	var offsets []string
 	for _, partition := range slices.Sorted(maps.Keys(g.Offsets)) {
 		offsets = append(offsets, fmt.Sprintf("%s/%d=%d", g.Topic, partition, g.Offsets[partition]))

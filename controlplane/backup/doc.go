@@ -17,7 +17,8 @@
 // its record in the execution (restore.go). A domain is created with Restoring set, and loads nothing while that stands. The
 // leader begins a reign over its states, and writes each to the owner and the replicas (install.go). One entry names the
 // holders and clears Restoring. The owners then begin by ordinary succession. With RESUME that entry also leaves the offsets
-// of consumer groups in the domain (groups.go), and their ingestors go back there before they read.
+// of consumer groups in the domain (groups.go), and their ingestors go back there before they read. The consumer
+// of a stream is only compared with its position, also without RESUME (streams.go).
 //
 // # Invariants
 //

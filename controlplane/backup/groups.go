@@ -40,7 +40,7 @@ func (c *cut) consumerGroups(d *state.Domain) (groups []archive.Group) {
 			}
 		}
 		g.Unknown = without(g.Unknown, g.Offsets)
-		groups = append(groups, g)
+		groups = append(groups, withBehind(g, m))
 	}
 	return groups
 }
@@ -110,6 +110,10 @@ func (p *Plan) rewindSources(d *domainPlan) {
 		}
 		seen[reader] = true
 		rewind := d.archivedRewind(reader)
+		if readsStream(m) {
+			gaps = append(gaps, p.compareStream(d, rewind))
+			continue
+		}
 		subject := fmt.Sprintf("what consumer group '%s' has read of topic '%s'", reader.Group, reader.Topic)
 		if why := p.obstacle(d, rewind); why != "" {
 			gaps = append(gaps, subject+" since the cut; the group does not go back, because "+why)
@@ -124,10 +128,7 @@ func (p *Plan) rewindSources(d *domainPlan) {
 	if fleeting != nil {
 		gaps = append(gaps, "what these ingestors have taken since the cut, and cannot read again: "+listed(fleeting))
 	}
-	// Without state, all that a source has delivered has left the domain.
-	keeps := func(m model.Model) bool { return m.ModelKind() != model.KindIngestor && scheduler.Saves(m) }
-	taken := d.from.Cut.Cut != archive.Configuration && p.statement.Without != statement.RestoreOmissionState
-	if taken && d.from.StartVersion > 0 && slices.ContainsFunc(d.graph.Models(), keeps) {
+	if p.restoresState(d) {
 		for _, gap := range gaps {
 			p.gaps = bounded(p.gaps, "gaps", fmt.Sprintf("domain '%s' lacks %s", d.record.Name, gap))
 		}

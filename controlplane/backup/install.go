@@ -140,7 +140,7 @@ func (r *restore) completion(view *state.View, d *domainPlan, written []record.C
 	change := &record.DomainCompletion{Domain: d.record.Name, Copies: written, Resume: d.resumes, Base: current.Record.Revision, Nodes: placed.Nodes}
 	if d.resumes {
 		change.Clock = (*record.DomainClock)(d.from.Clock)
-		change.Rewinds = d.rewinds
 	}
+	change.Rewinds = d.rewinds
 	return change, nil
 }

@@ -199,7 +199,7 @@ func (r restoration) VisitDomainCompletion(c *record.DomainCompletion) error {
 	next := d.Record.Clone()
 	if next.Restoring, next.Revision, next.Nodes = "", r.change(), c.Nodes; c.Resume {
 		next.Status, next.Clock = record.DomainStatusRunning, c.Clock
-		next.Rewinds = c.Rewinds
 	}
+	next.Rewinds = c.Rewinds
 	return errors.Join(err, r.putDomain(next, d.Schedule.Models))
 }

@@ -11,8 +11,16 @@ import (
 // ReaderOf returns the consumer group of an ingestor. It reports false for a model without one.
 func ReaderOf(m model.Model) (record.GroupReader, bool) {
 	if ingestor, is := m.(*model.Ingestor); is {
-		if source, is := ingestor.Source.(*model.KafkaSource); is && source.ConsumerGroup != nil {
-			return record.GroupReader{Client: source.Client, Group: *source.ConsumerGroup, Topic: source.Topic}, true
+		switch source := ingestor.Source.(type) {
+		case *model.KafkaSource:
+			if source.ConsumerGroup != nil {
+				return record.GroupReader{Client: source.Client, Group: *source.ConsumerGroup, Topic: source.Topic}, true
+			}
+		case *model.JetStreamSource:
+			return record.GroupReader{Client: source.Client, Group: source.Consumer, Topic: source.Stream}, true
+		case *model.RedisStreamSource:
+			return record.GroupReader{Client: source.Client, Group: source.Group, Topic: source.Stream}, true
+		default:
 		}
 	}
 	return record.GroupReader{}, false

@@ -95,8 +95,7 @@ func (j *jetStreams) Recorded() []string {
 	return slices.Clone(j.recorded)
 }
 
-func TestJetStream(t *testing.T) {
-	p := begun(t)
+func startJetStreams(t *testing.T) *jetStreams {
 	address, port := servertest.Address(t)
 	j := &jetStreams{t: t, url: "nats://" + address}
 	j.Server = servertest.New(t, address, servertest.Find(t, "nats-server"), "-a", "127.0.0.1", "-p", port, "-js", "-sd", t.TempDir())
@@ -106,6 +105,12 @@ func TestJetStream(t *testing.T) {
 		_, out := js.CreateStream(ctx, jetstream.StreamConfig{Name: "ALARMS", Subjects: []string{"plant.alarms"}})
 		return errors.Join(in, out)
 	}))
+	return j
+}
+
+func TestJetStream(t *testing.T) {
+	p := begun(t)
+	j := startJetStreams(t)
 	running := startPlant(t, p, "jetstream.md", "nats://localhost:4222", j.url)
 	running.passesAndSurvives(j, "")
 	running.stopsWithoutRepeating(j)
