@@ -33,6 +33,8 @@ type builder struct {
 	deep bool
 	// short is nil while the statement implies nothing and leaves nothing open.
 	short *statement.Abbreviation
+	// openMode tells that the last source was a queue without MODE.
+	openMode bool
 }
 
 // part builds what stands at one path of a statement. No visitor embeds the builder, because the compiler would then

@@ -14,7 +14,9 @@ func (b *builder) ingestorOperation(path string, tree nspl.IIngestorOperationCon
 type ingestorOperations part
 
 func (b ingestorOperations) VisitSetFromIngestSource(tree nspl.IIngestorOperationContext) statement.Operation {
-	return &statement.SetSource{Source: b.build.ingestSource(join(b.path, "source"), tree.IngestSource())}
+	b.build.openMode = false
+	source := b.build.ingestSource(join(b.path, "source"), tree.IngestSource())
+	return &statement.SetSource{Source: source, OpenMode: b.build.openMode}
 }
 
 func (b ingestorOperations) VisitSetFromClientSource(tree nspl.IIngestorOperationContext) statement.Operation {

@@ -37,7 +37,7 @@ type namedCreations struct {
 }
 
 func (b namedCreations) of(m model.Model) *statement.CreateModel {
-	return &statement.CreateModel{IfNotExists: b.ifNotExists, Model: m, Short: b.build.short}
+	return &statement.CreateModel{IfNotExists: b.ifNotExists, Model: m, Short: b.build.short, OpenMode: b.build.openMode}
 }
 
 func (b namedCreations) VisitCreateDomain(tree nspl.ICreateDomainContext) statement.Statement {

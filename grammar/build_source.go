@@ -174,17 +174,41 @@ func (b sources) VisitPulsarSource(source nspl.IPulsarSourceContext) model.Sourc
 }
 
 func (b sources) VisitRabbitmqSource(source nspl.IRabbitmqSourceContext) model.Source {
-	return &model.RabbitMQSource{
+	result := &model.RabbitMQSource{
 		Client: b.build.folded(join(b.path, "client"), source.ClientRef()), Queue: b.build.external(join(b.path, "queue"), source.ExternalName()),
-		Instances: b.build.instances(b.path, source.Instances()), Mode: *b.build.ackSequential(join(b.path, "mode"), source.AckSequential()),
+		Instances: b.build.instances(b.path, source.Instances()),
 	}
+	result.Mode, result.Parallel = b.build.queueMode(b.path, source.QueueMode())
+	return result
 }
 
 func (b sources) VisitSqsSource(source nspl.ISqsSourceContext) model.Source {
-	return &model.SQSSource{
+	result := &model.SQSSource{
 		Client: b.build.folded(join(b.path, "client"), source.ClientRef()), Queue: b.build.external(join(b.path, "queue"), source.ExternalName()),
-		Instances: b.build.instances(b.path, source.Instances()), Mode: *b.build.ackSequential(join(b.path, "mode"), source.AckSequential()),
+		Instances: b.build.instances(b.path, source.Instances()),
 	}
+	result.Mode, result.Parallel = b.build.queueMode(b.path, source.QueueMode())
+	return result
+}
+
+// queueMode builds the mode of a queue. One that is left out is open, and stands as ACK SEQUENTIAL meanwhile.
+func (b *builder) queueMode(source string, tree nspl.IQueueModeContext) (model.AckSequential, *model.QueueParallel) {
+	path := join(source, "mode")
+	if b.openMode = tree == nil; b.openMode {
+		return *b.ackSequential(path, nil), nil
+	}
+	if tree.AckParallel() == nil {
+		return *b.ackSequential(path, tree.AckSequential()), nil
+	}
+	b.mark(path, tree)
+	b.mark(join(source, "parallel"), tree)
+	return split(logModes{b, path}.VisitAckParallel(tree.AckParallel()))
+}
+
+// split returns the parts in which a queue stores ACK PARALLEL.
+func split(parallel model.SourceMode) (model.AckSequential, *model.QueueParallel) {
+	m := parallel.(*model.AckParallel)
+	return model.AckSequential{Timeout: m.Timeout, Retry: m.Retry}, &model.QueueParallel{Max: m.Max, BatchTimeout: *m.BatchTimeout}
 }
 
 func (b sources) VisitRedisSource(source nspl.IRedisSourceContext) model.Source {

@@ -44,6 +44,11 @@ func DefaultQuiesce(source model.Source) model.Quiesce {
 	return b.quiesce("", tree.QuiesceMode())
 }
 
+// DefaultQueueMode returns the mode of a new RabbitMQ or SQS source that declares none.
+func DefaultQueueMode() (model.AckSequential, *model.QueueParallel) {
+	return split((*builder)(nil).sourceMode("", nil))
+}
+
 // writesMode reports whether a source has the clause MODE. Whoever chooses that also chooses ON QUIESCE (CP-224).
 func writesMode(source antlr.Tree) bool {
 	moded, can := source.(interface{ MODE() antlr.TerminalNode })

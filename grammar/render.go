@@ -41,7 +41,10 @@ func RenderType(t datatype.Type) string {
 }
 
 // renderer has one method per variant of every union, each of which gives the variant's text.
-type renderer struct{}
+type renderer struct {
+	// openMode leaves out the MODE of a queue.
+	openMode bool
+}
 
 // VisitSchema renders CREATE SCHEMA.
 func (renderer) VisitSchema(m *model.Schema) string {

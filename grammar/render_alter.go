@@ -106,6 +106,7 @@ func (renderer) VisitSetMaterialized(o *statement.SetMaterialized) string {
 
 // VisitSetSource renders SET FROM.
 func (r renderer) VisitSetSource(o *statement.SetSource) string {
+	r.openMode = o.OpenMode
 	return "SET FROM " + model.VisitSource(o.Source, r)
 }
 

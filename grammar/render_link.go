@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"nervix/generated/connector"
 	"nervix/generated/model"
 )
 
@@ -94,12 +95,16 @@ func (r renderer) VisitPulsarSource(s *model.PulsarSource) string {
 
 // VisitRabbitMQSource renders FROM RABBITMQ.
 func (r renderer) VisitRabbitMQSource(s *model.RabbitMQSource) string {
-	return "RABBITMQ " + s.Client + " QUEUE " + external(s.Queue) + instances(s.Instances) + " MODE " + r.VisitAckSequential(&s.Mode)
+	return "RABBITMQ " + s.Client + " QUEUE " + external(s.Queue) + instances(s.Instances) + r.queueMode(s)
+}
+
+func (r renderer) queueMode(s model.Source) string {
+	return when(!r.openMode, " MODE "+model.VisitSourceMode(connector.UseSource(s).Mode, r))
 }
 
 // VisitSQSSource renders FROM SQS.
 func (r renderer) VisitSQSSource(s *model.SQSSource) string {
-	return "SQS " + s.Client + " QUEUE " + external(s.Queue) + instances(s.Instances) + " MODE " + r.VisitAckSequential(&s.Mode)
+	return "SQS " + s.Client + " QUEUE " + external(s.Queue) + instances(s.Instances) + r.queueMode(s)
 }
 
 // VisitRedisSource renders FROM REDIS.

@@ -44,6 +44,7 @@ func (r renderer) VisitCreateModel(s *statement.CreateModel) string {
 	if s.Short != nil {
 		return s.Short.Text
 	}
+	r.openMode = s.OpenMode
 	return "CREATE " + ifNotExists(s.IfNotExists) + when(s.OrReplace, "OR REPLACE ") + strings.TrimPrefix(model.VisitModel(s.Model, r), "CREATE ")
 }
 

@@ -148,6 +148,7 @@ func expressOperation(operation statement.Operation) {
 	case *statement.AddWireField:
 		expressPlace(&o.Field)
 	case *statement.SetSource:
+		o.OpenMode = false
 		expressSource(&model.Ingestor{Source: o.Source})
 	case *statement.SetSink:
 		expressSink(&model.Emitter{Sink: o.Sink})
@@ -196,7 +197,7 @@ func expressStatement(t *rapid.T, s statement.Statement) bool {
 	case *statement.CreateToken:
 		return s.Lifetime.Nanoseconds > 0
 	case *statement.CreateModel:
-		s.Entity, s.Model, s.Short = statement.EntityNone, express(s.Model), nil
+		s.Entity, s.Model, s.Short, s.OpenMode = statement.EntityNone, express(s.Model), nil, false
 		s.OrReplace = s.OrReplace && !s.IfNotExists
 	case *statement.DropModel:
 		s.Entity = statement.EntityNone

@@ -16,6 +16,9 @@ import (
 
 // Domain is a domain as a server has it.
 type Domain struct {
+	// Upgrading tells that a node may still run the last release.
+	Upgrading bool
+
 	// creation is nil when the domain does not exist.
 	creation *statement.CreateDomain
 	running  bool
@@ -44,7 +47,7 @@ func DomainOf(name, script string) (*Domain, error) {
 		case *statement.UploadResource:
 			d.contents[s.Name] = append(d.contents[s.Name], definition.Root(s.Directory))
 		case *statement.CreateModel:
-			models = append(models, s.Model)
+			models = append(models, registry.Whole(s))
 		case *statement.StartDomain:
 			d.running = true
 		}

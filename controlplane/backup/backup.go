@@ -139,7 +139,7 @@ func (c *cut) describe(places []archive.Place) error {
 	if err := cmp.Or(err, c.view.Complete(c.domain)); err != nil {
 		return err
 	}
-	lines, err := inspect.Script(c.view, c.domain, func(m model.Model) model.Model { return m })
+	lines, err := inspect.Script(c.view, c.domain, func(m model.Model) *statement.CreateModel { return &statement.CreateModel{Model: m} })
 	if err != nil {
 		return err
 	}

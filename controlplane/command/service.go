@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nervix/controlplane/access/user"
+	"nervix/controlplane/registry"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
@@ -112,6 +113,9 @@ func (s *Service) execute(ctx context.Context, r *Request) (*Result, error) {
 	}
 	if err := s.hear(r.Session); err != nil {
 		return nil, err
+	}
+	if !s.View().Raised() {
+		r.Statement = registry.Sequential(r.Statement)
 	}
 	e, err := s.execution(ctx, r)
 	if err != nil {

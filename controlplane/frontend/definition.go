@@ -6,6 +6,7 @@ import (
 	"nervix/controlplane/access"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/inspect/definition"
+	"nervix/controlplane/registry"
 	"nervix/controlplane/state"
 	"nervix/generated/model"
 	"nervix/generated/statement"
@@ -31,7 +32,10 @@ func (i immediate) VisitShowCreateDomain(s *statement.ShowCreateDomain) answer {
 	return linesOf(i.script(view, cmp.Or(s.Name, i.domain)))
 }
 
-// script returns the lines of SHOW CREATE DOMAIN as the user may see them.
+// script returns the lines of SHOW CREATE DOMAIN as the user may see them. The apply of earlier clients parses them,
+// and knows no ACK PARALLEL of a queue. So that is left out where it is the default.
 func (c *conversation) script(view *state.View, domain string) ([]string, error) {
-	return inspect.Script(view, domain, func(m model.Model) model.Model { return access.Visible(view, c.peer.User, domain, m) })
+	return inspect.Script(view, domain, func(m model.Model) *statement.CreateModel {
+		return &statement.CreateModel{Model: access.Visible(view, c.peer.User, domain, m), OpenMode: registry.HasDefaultMode(m)}
+	})
 }

@@ -79,6 +79,7 @@ func (c *conversation) Plan(ctx context.Context, text, domain string) (wire.Resu
 	if err != nil {
 		return wire.Result{}, err
 	}
+	present.Upgrading = !view.Raised()
 	plan, err := apply.NewPlan(file, present)
 	if err != nil {
 		return wire.Result{}, err

@@ -12,9 +12,9 @@ import (
 	"nervix/grammar"
 )
 
-// Script returns the statements that make a domain on an empty server, one a line. Visible gives each model as the
+// Script returns the statements that make a domain on an empty server, one a line. Create gives that of each model, as the
 // reader may see it. It fails with failure.UnknownDomain.
-func Script(view *state.View, name string, visible func(model.Model) model.Model) (lines []string, _ error) {
+func Script(view *state.View, name string, create func(model.Model) *statement.CreateModel) (lines []string, _ error) {
 	d, err := view.Domain(name)
 	if err != nil {
 		return nil, err
@@ -36,7 +36,7 @@ func Script(view *state.View, name string, visible func(model.Model) model.Model
 	for models := range slices.Chunk(graph.Ordered(), max(1, int(view.Settings.TransactionStatements))) {
 		add(&statement.Begin{})
 		for _, m := range models {
-			add(&statement.CreateModel{Model: visible(m)})
+			add(create(m))
 		}
 		add(&statement.Commit{})
 	}

@@ -104,6 +104,20 @@ func (l connectorLowering) RabbitMQSink(m *model.RabbitMQSink) *revision.RabbitM
 	return &revision.RabbitMQSink{Client: l.client(m.Client), Queue: m.Queue}
 }
 
+// takeOwnRoute gives a sink the exchange and the routing key that are the same for all rows. No row is to blame for those.
+func takeOwnRoute(sink *revision.RabbitMQSink, calls []model.Invocation) {
+	for _, call := range calls {
+		switch name, constant := call.Arguments[0].(*model.StringLiteral); {
+		case constant && call.Function == "write_exchange":
+			sink.Exchange = name.Value
+		case constant && call.Function == "write_routing_key":
+			sink.Queue = name.Value
+		case call.Function == "write_exchange":
+			sink.Computed = true
+		}
+	}
+}
+
 func (l connectorLowering) SQSSource(m *model.SQSSource) *revision.SQSSource {
 	return &revision.SQSSource{Client: l.client(m.Client), Queue: m.Queue, Instances: m.Instances}
 }

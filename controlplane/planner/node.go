@@ -173,6 +173,9 @@ func (t *tables) emitter(m *contract.Emitter) *revision.Emitter {
 		OnError: t.policy(&m.OnError), GeneralError: errorAction(m.Model.GeneralError),
 	}
 	lowered.Sink = connector.LowerSink(m.Model.Sink, connectorLowering{t})
+	if sink, is := lowered.Sink.(*revision.RabbitMQSink); is {
+		takeOwnRoute(sink, m.Model.Construction.Invoke)
+	}
 	use := connector.UseSink(m.Model.Sink)
 	if lowered.Delivery = sinkDelivery(use.Mode); use.Retry != nil { // a sink without a mode waits for each answer
 		lowered.Delivery = revision.Delivery{Mode: revision.AckModeSequential, Window: 1, Retry: retry(*use.Retry)}

@@ -74,6 +74,10 @@ func (b *batch) VisitCreateModel(s *statement.CreateModel) Outcome {
 	}
 	b.refuseMasks(s.Model)
 	after := b.stored(s.Model)
+	if s.OpenMode {
+		after = model.CloneModel(after)
+		b.closeMode(key, sourceOf(after))
+	}
 	b.prefix(key, s.Entity)
 	switch {
 	case s.Short == nil && exists && model.EqualModel(before, after):
@@ -158,7 +162,8 @@ func (b *batch) VisitAlterModel(s *statement.AlterModel) Outcome {
 		return Outcome{Key: s.Key, Unchanged: true}
 	}
 	b.prefix(s.Key, s.Entity)
-	after, err := alteration.Apply(before, s.Operations)
+	closed := withClosedModes(s, func(source model.Source) { b.closeMode(s.Key, source) })
+	after, err := alteration.Apply(before, closed.Operations)
 	if err != nil {
 		return b.refuse(s.Key, err)
 	}

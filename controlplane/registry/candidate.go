@@ -28,8 +28,10 @@ type Options struct {
 	Forbidden func(domain string) bool
 	// Resources are those of the domain.
 	Resources Resources
-	// Upgrading refuses the functions that a node of the last release lacks.
+	// Upgrading refuses the functions and the metadata that a node of the last release lacks, and keeps to its defaults.
 	Upgrading bool
+	// Replaced is the graph whose place the result is to take, where that is not the base. Its ingestors keep their modes.
+	Replaced *Graph
 	// Paced tells that the clock of the domain is paced, so that ingestors need event times.
 	Paced bool
 	// ContentCheck judges the content of resources; nil takes it unread.

@@ -92,7 +92,8 @@ type Name struct {
 
 // Mode is how a source or sink delivers.
 type Mode struct {
-	Field     string   `yaml:"field"` // empty when there is no choice to store
+	Field     string   `yaml:"field"`    // empty when there is no choice to store
+	Parallel  string   `yaml:"parallel"` // the model.QueueParallel beside a Field that is a model.AckSequential
 	Offered   []string `yaml:"offered"`
 	Ungrouped bool     `yaml:"ungrouped"` // PARALLEL without BATCH TIMEOUT
 }

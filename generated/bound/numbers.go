@@ -750,12 +750,18 @@ func modelPulsarSource(v *model.PulsarSource, path string, visit func(Number)) {
 func modelRabbitMQSource(v *model.RabbitMQSource, path string, visit func(Number)) {
 	visit(number(Instances, path+"instances", v, &v.Instances))
 	modelAckSequential(&v.Mode, path+"mode.", visit)
+	if v.Parallel != nil {
+		modelQueueParallel(v.Parallel, path+"parallel.", visit)
+	}
 }
 
 // modelSQSSource visits the numbers in field order; their paths begin with path.
 func modelSQSSource(v *model.SQSSource, path string, visit func(Number)) {
 	visit(number(Instances, path+"instances", v, &v.Instances))
 	modelAckSequential(&v.Mode, path+"mode.", visit)
+	if v.Parallel != nil {
+		modelQueueParallel(v.Parallel, path+"parallel.", visit)
+	}
 }
 
 // modelMQTTSource visits the numbers in field order; their paths begin with path.
@@ -1363,6 +1369,12 @@ func modelSourceMode(v model.SourceMode, path string, visit func(Number)) {
 func modelAckSequential(v *model.AckSequential, path string, visit func(Number)) {
 	modelDuration(&v.Timeout, path+"timeout.", visit)
 	modelRetry(&v.Retry, path+"retry.", visit)
+}
+
+// modelQueueParallel visits the numbers in field order; their paths begin with path.
+func modelQueueParallel(v *model.QueueParallel, path string, visit func(Number)) {
+	visit(number(Count, path+"max", v, &v.Max))
+	modelDuration(&v.BatchTimeout, path+"batch_timeout.", visit)
 }
 
 // modelCaseArm visits the numbers in field order; their paths begin with path.

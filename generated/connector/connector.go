@@ -186,13 +186,29 @@ var (
 	rabbitMQSource = Source{
 		Name: "RABBITMQ", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityRabbitmqQueue},
-		Modes:    []string{"ACK SEQUENTIAL"},
+		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
+		Metadata: []revision.Field{
+			{Name: "exchange", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
+			{Name: "routing_key", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
+			{Name: "redelivered", Type: datatype.Type{Kind: datatype.KindBool}, Nullable: false},
+			{Name: "priority", Type: datatype.Type{Kind: datatype.KindI32}, Nullable: false},
+			{Name: "timestamp", Type: datatype.Type{Kind: datatype.KindDatetime}, Nullable: true},
+			{Name: "message_id", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
+			{Name: "correlation_id", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
+			{Name: "reply_to", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
+			{Name: "type", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
+			{Name: "content_type", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
+			{Name: "content_encoding", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
+			{Name: "expiration", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
+			{Name: "user_id", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
+			{Name: "app_id", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
+		},
 	}
 	sQSSource = Source{
 		Name: "SQS", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntitySqsQueue},
-		Modes:    []string{"ACK SEQUENTIAL"},
+		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	redisSource = Source{
@@ -276,7 +292,7 @@ var (
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	rabbitMQSink = Sink{
-		Name: "RABBITMQ", Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "RABBITMQ", Codec: CodecRequired, Values: false, Headers: true, Batched: false, Writes: []string{"write_exchange", "write_routing_key"},
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	redisSink = Sink{
@@ -563,6 +579,9 @@ func (sources) VisitRabbitMQSource(m *model.RabbitMQSource) *SourceUse {
 	use.Externals = append(use.Externals, External{Path: "queue", Clause: "QUEUE", Name: m.Queue})
 	use.Instances = m.Instances
 	use.Moded, use.Mode = true, &m.Mode
+	if p := m.Parallel; p != nil {
+		use.Mode = &model.AckParallel{Max: p.Max, BatchTimeout: &p.BatchTimeout, Timeout: m.Mode.Timeout, Retry: m.Mode.Retry}
+	}
 	return use
 }
 
@@ -573,6 +592,9 @@ func (sources) VisitSQSSource(m *model.SQSSource) *SourceUse {
 	use.Externals = append(use.Externals, External{Path: "queue", Clause: "QUEUE", Name: m.Queue})
 	use.Instances = m.Instances
 	use.Moded, use.Mode = true, &m.Mode
+	if p := m.Parallel; p != nil {
+		use.Mode = &model.AckParallel{Max: p.Max, BatchTimeout: &p.BatchTimeout, Timeout: m.Mode.Timeout, Retry: m.Mode.Retry}
+	}
 	return use
 }
 

@@ -239,7 +239,7 @@ func (uses) VisitPulsarSource(p *revision.PulsarSource) SourceUse {
 
 var rabbitMQSource = Source{
 	Name: "RABBITMQ", Headers: true, Caseless: false, Instanced: true, Backlog: true,
-	Modes:   []string{"ACK SEQUENTIAL"},
+	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
 	Quiesce: []string{"SUSPEND"},
 }
 
@@ -250,7 +250,7 @@ func (uses) VisitRabbitMQSource(p *revision.RabbitMQSource) SourceUse {
 
 var sQSSource = Source{
 	Name: "SQS", Headers: true, Caseless: false, Instanced: true, Backlog: true,
-	Modes:   []string{"ACK SEQUENTIAL"},
+	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
 	Quiesce: []string{"SUSPEND"},
 }
 

@@ -1745,11 +1745,21 @@ func (v *PulsarSource) Clone() *PulsarSource {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *QueueParallel) Clone() *QueueParallel {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *RabbitMQSource) Clone() *RabbitMQSource {
 	if v == nil {
 		return nil
 	}
 	c := *v
+	c.Parallel = v.Parallel.Clone()
 	return &c
 }
 
@@ -1759,6 +1769,7 @@ func (v *SQSSource) Clone() *SQSSource {
 		return nil
 	}
 	c := *v
+	c.Parallel = v.Parallel.Clone()
 	return &c
 }
 

@@ -347,6 +347,26 @@ func (v *HTTPSource) WireSize() canonical.Size {
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
+func (v *RabbitMQSource) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 3)
+	if v.Parallel != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *SQSSource) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 3)
+	if v.Parallel != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
 func (v *ClientSource) WireSize() canonical.Size {
 	size := canonical.SizeOf(0, 2)
 	if len(v.Users) > 0 {

@@ -494,11 +494,14 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("PulsarSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.PulsarSource(), canonical.SizeOf(1, 4), model.PulsarSourceToWire, model.PulsarSourceFromWire, (*model.PulsarSource).Equal, (*model.PulsarSource).Clone))
 	})
+	t.Run("QueueParallel", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.QueueParallel(), canonical.SizeOf(1, 1), model.QueueParallelToWire, model.QueueParallelFromWire, (*model.QueueParallel).Equal, (*model.QueueParallel).Clone))
+	})
 	t.Run("RabbitMQSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RabbitMQSource(), canonical.SizeOf(1, 3), model.RabbitMQSourceToWire, model.RabbitMQSourceFromWire, (*model.RabbitMQSource).Equal, (*model.RabbitMQSource).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RabbitMQSource(), canonical.SizeOf(1, 4), model.RabbitMQSourceToWire, model.RabbitMQSourceFromWire, (*model.RabbitMQSource).Equal, (*model.RabbitMQSource).Clone))
 	})
 	t.Run("SQSSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SQSSource(), canonical.SizeOf(1, 3), model.SQSSourceToWire, model.SQSSourceFromWire, (*model.SQSSource).Equal, (*model.SQSSource).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SQSSource(), canonical.SizeOf(1, 4), model.SQSSourceToWire, model.SQSSourceFromWire, (*model.SQSSource).Equal, (*model.SQSSource).Clone))
 	})
 	t.Run("RedisSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RedisSource(), canonical.SizeOf(0, 2), model.RedisSourceToWire, model.RedisSourceFromWire, (*model.RedisSource).Equal, (*model.RedisSource).Clone))

@@ -1552,6 +1552,15 @@ func (a *PulsarSource) Equal(b *PulsarSource) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *QueueParallel) Equal(b *QueueParallel) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Max == b.Max &&
+		a.BatchTimeout.Equal(&b.BatchTimeout)
+}
+
+// Equal compares all fields deeply.
 func (a *RabbitMQSource) Equal(b *RabbitMQSource) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1559,7 +1568,8 @@ func (a *RabbitMQSource) Equal(b *RabbitMQSource) bool {
 	return a.Client == b.Client &&
 		a.Queue == b.Queue &&
 		a.Instances == b.Instances &&
-		a.Mode.Equal(&b.Mode)
+		a.Mode.Equal(&b.Mode) &&
+		a.Parallel.Equal(b.Parallel)
 }
 
 // Equal compares all fields deeply.
@@ -1570,7 +1580,8 @@ func (a *SQSSource) Equal(b *SQSSource) bool {
 	return a.Client == b.Client &&
 		a.Queue == b.Queue &&
 		a.Instances == b.Instances &&
-		a.Mode.Equal(&b.Mode)
+		a.Mode.Equal(&b.Mode) &&
+		a.Parallel.Equal(b.Parallel)
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "5629c99c0d16063926e65d0ee4a86c6ef589216724ed0072829aafe0df1fe257"
+const Fingerprint = "f6cc5fb8094fe1752f2ccb38d81cadbb49c0c4909a8b29f87333b690e35debe8"

@@ -1985,7 +1985,15 @@ type PulsarSource struct {
 	Mode SourceMode
 }
 
-// RabbitMQSource: FROM RABBITMQ, ACK SEQUENTIAL.
+// QueueParallel: What ACK PARALLEL adds to the mode of a queue.
+type QueueParallel struct {
+	// Max: Records in flight.
+	Max uint64
+	// BatchTimeout: Longest wait for a full group.
+	BatchTimeout Duration
+}
+
+// RabbitMQSource: FROM RABBITMQ.
 type RabbitMQSource struct {
 	// Client: A RABBITMQ client.
 	Client string
@@ -1993,11 +2001,13 @@ type RabbitMQSource struct {
 	Queue string
 	// Instances: Consumers of the queue.
 	Instances uint64
-	// Mode: The only mode.
+	// Mode: What both ACK modes have.
 	Mode AckSequential
+	// Parallel: Absent for ACK SEQUENTIAL.
+	Parallel *QueueParallel
 }
 
-// SQSSource: FROM SQS, ACK SEQUENTIAL.
+// SQSSource: FROM SQS.
 type SQSSource struct {
 	// Client: An SQS client.
 	Client string
@@ -2005,8 +2015,10 @@ type SQSSource struct {
 	Queue string
 	// Instances: Receivers of the queue.
 	Instances uint64
-	// Mode: The only mode.
+	// Mode: What both ACK modes have.
 	Mode AckSequential
+	// Parallel: Absent for ACK SEQUENTIAL.
+	Parallel *QueueParallel
 }
 
 // RedisSource: FROM REDIS PUBSUB, NO_ACK SEQUENTIAL.

@@ -3790,6 +3790,24 @@ func PulsarSourceFromWire(d *canonical.Decoder, v *PulsarSource) {
 	}
 }
 
+// QueueParallelToWire fills the wire form of the record.
+func QueueParallelToWire(e *canonical.Encoder, v *QueueParallel) {
+	e.Uint64(0, v.Max)
+	if e.Enter("batch_timeout", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.BatchTimeout)
+		e.Leave()
+	}
+}
+
+// QueueParallelFromWire reads the wire form of the record.
+func QueueParallelFromWire(d *canonical.Decoder, v *QueueParallel) {
+	v.Max = d.Uint64(0)
+	if d.Enter("batch_timeout", 0) {
+		DurationFromWire(d, &v.BatchTimeout)
+		d.Leave()
+	}
+}
+
 // RabbitMQSourceToWire fills the wire form of the record.
 func RabbitMQSourceToWire(e *canonical.Encoder, v *RabbitMQSource) {
 	e.Text("client", 0, v.Client)
@@ -3797,6 +3815,10 @@ func RabbitMQSourceToWire(e *canonical.Encoder, v *RabbitMQSource) {
 	e.Uint64(0, v.Instances)
 	if e.Enter("mode", 2, canonical.SizeOf(0, 2)) {
 		AckSequentialToWire(e, &v.Mode)
+		e.Leave()
+	}
+	if v.Parallel != nil && e.Enter("parallel", 3, canonical.SizeOf(1, 1)) {
+		QueueParallelToWire(e, v.Parallel)
 		e.Leave()
 	}
 }
@@ -3810,6 +3832,11 @@ func RabbitMQSourceFromWire(d *canonical.Decoder, v *RabbitMQSource) {
 		AckSequentialFromWire(d, &v.Mode)
 		d.Leave()
 	}
+	if d.Has(3) && d.Enter("parallel", 3) {
+		v.Parallel = new(QueueParallel)
+		QueueParallelFromWire(d, v.Parallel)
+		d.Leave()
+	}
 }
 
 // SQSSourceToWire fills the wire form of the record.
@@ -3821,6 +3848,10 @@ func SQSSourceToWire(e *canonical.Encoder, v *SQSSource) {
 		AckSequentialToWire(e, &v.Mode)
 		e.Leave()
 	}
+	if v.Parallel != nil && e.Enter("parallel", 3, canonical.SizeOf(1, 1)) {
+		QueueParallelToWire(e, v.Parallel)
+		e.Leave()
+	}
 }
 
 // SQSSourceFromWire reads the wire form of the record.
@@ -3830,6 +3861,11 @@ func SQSSourceFromWire(d *canonical.Decoder, v *SQSSource) {
 	v.Instances = d.Uint64(0)
 	if d.Enter("mode", 2) {
 		AckSequentialFromWire(d, &v.Mode)
+		d.Leave()
+	}
+	if d.Has(3) && d.Enter("parallel", 3) {
+		v.Parallel = new(QueueParallel)
+		QueueParallelFromWire(d, v.Parallel)
 		d.Leave()
 	}
 }
@@ -5113,10 +5149,10 @@ func SourceToWire(e *canonical.Encoder, value Source) {
 		e.Variant(6, canonical.SizeOf(1, 4))
 		PulsarSourceToWire(e, v)
 	case *RabbitMQSource:
-		e.Variant(7, canonical.SizeOf(1, 3))
+		e.Variant(7, v.WireSize())
 		RabbitMQSourceToWire(e, v)
 	case *SQSSource:
-		e.Variant(8, canonical.SizeOf(1, 3))
+		e.Variant(8, v.WireSize())
 		SQSSourceToWire(e, v)
 	case *RedisSource:
 		e.Variant(9, canonical.SizeOf(0, 2))

@@ -9,13 +9,15 @@ type Default[Tree any] struct {
 }
 
 // DefaultSourceMode stands for a missing MODE of a Kafka, Pulsar, JetStream, Redis stream or MQTT
-// source. With an ACK mode, MQTT also gets SESSION PERSISTENT QOS 1.
+// source, and otherwise that of a RabbitMQ or SQS source. With an ACK mode, MQTT also gets
+// SESSION PERSISTENT QOS 1.
 var DefaultSourceMode = Default[ILogModeContext]{"ACK PARALLEL", (*NsplParser).LogMode}
 
 // DefaultEndpointMode stands for a missing MODE of an endpoint.
 var DefaultEndpointMode = Default[IEndpointModeContext]{"ACK PARALLEL", (*NsplParser).EndpointMode}
 
-// DefaultQueueMode stands for a missing MODE of a RabbitMQ or SQS source.
+// DefaultQueueMode stands for a missing MODE of a RabbitMQ or SQS source, if its ingestor already
+// reads a queue in this mode or a node is not upgraded yet.
 var DefaultQueueMode = Default[IAckSequentialContext]{"ACK SEQUENTIAL", (*NsplParser).AckSequential}
 
 // DefaultSinkMode stands for a missing MODE of a Kafka, Pulsar, RabbitMQ or Redis stream sink.

@@ -2,7 +2,10 @@
 
 package record
 
-import "nervix/generated/statement"
+import (
+	"nervix/generated/model"
+	"nervix/generated/statement"
+)
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
@@ -21,6 +24,11 @@ func (v *Domain) Unreleased() string {
 func (v *Execution) Unreleased() string {
 	if name := statement.UnreleasedStatement(v.Statement); name != "" {
 		return name
+	}
+	if v.Replaced != nil {
+		if name := v.Replaced.Unreleased(); name != "" {
+			return name
+		}
 	}
 	if v.Restoration != nil {
 		if name := v.Restoration.Unreleased(); name != "" {
@@ -46,6 +54,31 @@ func (v *Operation) Unreleased() string {
 // is none.
 func (v *Step) Unreleased() string {
 	if name := UnreleasedEffect(v.Effect); name != "" {
+		return name
+	}
+	if v.Replaced != nil {
+		if name := v.Replaced.Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *ModelChange) Unreleased() string {
+	for i := range v.Put {
+		if name := model.UnreleasedModel(v.Put[i]); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Replacement) Unreleased() string {
+	if name := v.Change.Unreleased(); name != "" {
 		return name
 	}
 	return ""
@@ -170,6 +203,15 @@ func (v *DomainImport) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *ModelImport) Unreleased() string {
+	if name := v.Change.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *DomainCompletion) Unreleased() string {
 	if len(v.Rewinds) > 0 {
 		return "DomainCompletion.Rewinds"
@@ -180,6 +222,11 @@ func (v *DomainCompletion) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *DomainSchedule) Unreleased() string {
+	for i := range v.Models {
+		if name := model.UnreleasedModel(v.Models[i]); name != "" {
+			return name
+		}
+	}
 	if v.Resumes != 0 {
 		return "DomainSchedule.Resumes"
 	}
@@ -194,6 +241,8 @@ func UnreleasedRestoreChange(v RestoreChange) string {
 		return v.Unreleased()
 	case *DomainImport:
 		return v.Unreleased()
+	case *ModelImport:
+		return v.Unreleased()
 	case *DomainCompletion:
 		return v.Unreleased()
 	}
@@ -204,6 +253,8 @@ func UnreleasedRestoreChange(v RestoreChange) string {
 // there is none.
 func UnreleasedEffect(v Effect) string {
 	switch v := v.(type) {
+	case *ModelChange:
+		return v.Unreleased()
 	case *LifecycleChange:
 		return v.Unreleased()
 	}

@@ -420,7 +420,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.NatsSink(), canonical.SizeOf(1, 1), revision.NatsSinkToWire, revision.NatsSinkFromWire, (*revision.NatsSink).Equal, (*revision.NatsSink).Clone))
 	})
 	t.Run("RabbitMQSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.RabbitMQSink(), canonical.SizeOf(1, 1), revision.RabbitMQSinkToWire, revision.RabbitMQSinkFromWire, (*revision.RabbitMQSink).Equal, (*revision.RabbitMQSink).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.RabbitMQSink(), canonical.SizeOf(1, 2), revision.RabbitMQSinkToWire, revision.RabbitMQSinkFromWire, (*revision.RabbitMQSink).Equal, (*revision.RabbitMQSink).Clone))
 	})
 	t.Run("SentrySink", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.SentrySink(), canonical.SizeOf(1, 0), revision.SentrySinkToWire, revision.SentrySinkFromWire, (*revision.SentrySink).Equal, (*revision.SentrySink).Clone))

@@ -25,10 +25,12 @@ const (
 	RecordAttributeTopic
 	// A BOOL; of a message.
 	RecordAttributeRetain
+	// A STRING; of a message, whose TOPIC is its routing key.
+	RecordAttributeExchange
 )
 
 // recordAttributeTotal is the number of values of RecordAttribute.
-const recordAttributeTotal = 8
+const recordAttributeTotal = 9
 
 var recordAttributeNames = [recordAttributeTotal]string{
 	"KEY",
@@ -39,6 +41,7 @@ var recordAttributeNames = [recordAttributeTotal]string{
 	"PATH",
 	"TOPIC",
 	"RETAIN",
+	"EXCHANGE",
 }
 var recordAttributeTexts = [recordAttributeTotal]string{
 	"KEY",
@@ -49,6 +52,7 @@ var recordAttributeTexts = [recordAttributeTotal]string{
 	"PATH",
 	"TOPIC",
 	"RETAIN",
+	"EXCHANGE",
 }
 
 // Valid tells whether v is a declared value.

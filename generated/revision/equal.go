@@ -1356,7 +1356,9 @@ func (a *RabbitMQSink) Equal(b *RabbitMQSink) bool {
 		return a == b
 	}
 	return a.Client == b.Client &&
-		a.Queue == b.Queue
+		a.Queue == b.Queue &&
+		a.Exchange == b.Exchange &&
+		a.Computed == b.Computed
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "bcacaafe1bb6dc863601b8c159745305a0356078d1fb8ed20a6d11b07c2c3faa"
+const Fingerprint = "f64ecfce411cf6b049dca7c52940561df3899a934e162fadb90dcde344743309"

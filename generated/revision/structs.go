@@ -1407,12 +1407,16 @@ type NatsSink struct {
 	Subject string
 }
 
-// RabbitMQSink: RabbitMQ queue.
+// RabbitMQSink: RabbitMQ queue or exchange. What no row computes is the sink's own route.
 type RabbitMQSink struct {
 	// Client: Index in Clients.
 	Client uint32
-	// Queue: Queue.
+	// Queue: Routing key.
 	Queue string
+	// Exchange: Empty for the default exchange.
+	Exchange string
+	// Computed: Each row computes its exchange, so Queue need not name a queue.
+	Computed bool
 }
 
 // SentrySink: Sentry project.

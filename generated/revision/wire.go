@@ -646,7 +646,7 @@ func ConstructionFromWire(d *canonical.Decoder, v *Construction) {
 
 // AttributeWriteToWire fills the wire form of the record.
 func AttributeWriteToWire(e *canonical.Encoder, v *AttributeWrite) {
-	e.Enum("attribute", 0, uint8(v.Attribute), 8)
+	e.Enum("attribute", 0, uint8(v.Attribute), 9)
 	e.Uint32(4, v.Position)
 	if e.Enter("value", 0, canonical.SizeOf(1, 1)) {
 		BlockToWire(e, &v.Value)
@@ -657,7 +657,7 @@ func AttributeWriteToWire(e *canonical.Encoder, v *AttributeWrite) {
 
 // AttributeWriteFromWire reads the wire form of the record.
 func AttributeWriteFromWire(d *canonical.Decoder, v *AttributeWrite) {
-	v.Attribute = RecordAttribute(d.Enum("attribute", 0, 8))
+	v.Attribute = RecordAttribute(d.Enum("attribute", 0, 9))
 	v.Position = d.Uint32(4)
 	if d.Enter("value", 0) {
 		BlockFromWire(d, &v.Value)
@@ -2701,12 +2701,16 @@ func NatsSinkFromWire(d *canonical.Decoder, v *NatsSink) {
 func RabbitMQSinkToWire(e *canonical.Encoder, v *RabbitMQSink) {
 	e.Uint32(0, v.Client)
 	e.Text("queue", 0, v.Queue)
+	e.Text("exchange", 1, v.Exchange)
+	e.Bool(32, v.Computed)
 }
 
 // RabbitMQSinkFromWire reads the wire form of the record.
 func RabbitMQSinkFromWire(d *canonical.Decoder, v *RabbitMQSink) {
 	v.Client = d.Uint32(0)
 	v.Queue = d.Text("queue", 0)
+	v.Exchange = d.Text("exchange", 1)
+	v.Computed = d.Bool(32)
 }
 
 // SentrySinkToWire fills the wire form of the record.
@@ -3612,7 +3616,7 @@ func SinkToWire(e *canonical.Encoder, value Sink) {
 		e.Variant(8, canonical.SizeOf(2, 1))
 		ClientSinkToWire(e, v)
 	case *RabbitMQSink:
-		e.Variant(9, canonical.SizeOf(1, 1))
+		e.Variant(9, v.WireSize())
 		RabbitMQSinkToWire(e, v)
 	case *SentrySink:
 		e.Variant(10, canonical.SizeOf(1, 0))

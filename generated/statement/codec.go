@@ -6,6 +6,16 @@ import "nervix/generated/canonical"
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
+func (v *SetSource) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 1)
+	if v.OpenMode {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
 func (v *SetGeneralError) WireSize() canonical.Size {
 	size := canonical.SizeOf(1, 0)
 	if v.Route != nil {
@@ -23,6 +33,9 @@ func (v *CreateModel) WireSize() canonical.Size {
 	}
 	if v.Short != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
+	if v.OpenMode {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
 	}
 	return size
 }

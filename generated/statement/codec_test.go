@@ -63,7 +63,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetMaterialized(), canonical.SizeOf(1, 0), statement.SetMaterializedToWire, statement.SetMaterializedFromWire, (*statement.SetMaterialized).Equal, (*statement.SetMaterialized).Clone))
 	})
 	t.Run("SetSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetSource(), canonical.SizeOf(0, 1), statement.SetSourceToWire, statement.SetSourceFromWire, (*statement.SetSource).Equal, (*statement.SetSource).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetSource(), canonical.SizeOf(1, 1), statement.SetSourceToWire, statement.SetSourceFromWire, (*statement.SetSource).Equal, (*statement.SetSource).Clone))
 	})
 	t.Run("SetDecoding", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetDecoding(), canonical.SizeOf(0, 1), statement.SetDecodingToWire, statement.SetDecodingFromWire, (*statement.SetDecoding).Equal, (*statement.SetDecoding).Clone))

@@ -155,7 +155,8 @@ func (a *SetSource) Equal(b *SetSource) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return model.EqualSource(a.Source, b.Source)
+	return model.EqualSource(a.Source, b.Source) &&
+		a.OpenMode == b.OpenMode
 }
 
 // Equal compares all fields deeply.
@@ -493,7 +494,8 @@ func (a *CreateModel) Equal(b *CreateModel) bool {
 		a.Entity == b.Entity &&
 		model.EqualModel(a.Model, b.Model) &&
 		a.OrReplace == b.OrReplace &&
-		a.Short.Equal(b.Short)
+		a.Short.Equal(b.Short) &&
+		a.OpenMode == b.OpenMode
 }
 
 // Equal compares all fields deeply.

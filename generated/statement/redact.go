@@ -10,7 +10,7 @@ import (
 
 // String gives the record without its sensitive values.
 func (v CreateModel) String() string {
-	return fmt.Sprintf("CreateModel{IfNotExists:%+v Entity:%+v Model:%+v OrReplace:%+v Short:%+v}", v.IfNotExists, v.Entity, v.Model, v.OrReplace, v.Short)
+	return fmt.Sprintf("CreateModel{IfNotExists:%+v Entity:%+v Model:%+v OrReplace:%+v Short:%+v OpenMode:%+v}", v.IfNotExists, v.Entity, v.Model, v.OrReplace, v.Short, v.OpenMode)
 }
 
 // GoString gives the same text as String.

@@ -127,6 +127,8 @@ type SetMaterialized struct {
 type SetSource struct {
 	// Source: The new source.
 	Source model.Source
+	// OpenMode: It is a queue without MODE, which the registry chooses.
+	OpenMode bool
 }
 
 // SetDecoding: SET DECODE USING of an ingestor.
@@ -393,6 +395,8 @@ type CreateModel struct {
 	OrReplace bool
 	// Short: Absent when the Model is whole and the only one.
 	Short *Abbreviation
+	// OpenMode: The source is a queue without MODE, which the registry chooses.
+	OpenMode bool
 }
 
 // Class tells how this statement is admitted and routed.

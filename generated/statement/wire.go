@@ -233,6 +233,7 @@ func SetSourceToWire(e *canonical.Encoder, v *SetSource) {
 		model.SourceToWire(e, v.Source)
 		e.Leave()
 	}
+	e.Bool(0, v.OpenMode)
 }
 
 // SetSourceFromWire reads the wire form of the record.
@@ -241,6 +242,7 @@ func SetSourceFromWire(d *canonical.Decoder, v *SetSource) {
 		v.Source = model.SourceFromWire(d)
 		d.Leave()
 	}
+	v.OpenMode = d.Bool(0)
 }
 
 // SetDecodingToWire fills the wire form of the record.
@@ -844,6 +846,7 @@ func CreateModelToWire(e *canonical.Encoder, v *CreateModel) {
 		AbbreviationToWire(e, v.Short)
 		e.Leave()
 	}
+	e.Bool(2, v.OpenMode)
 }
 
 // CreateModelFromWire reads the wire form of the record.
@@ -860,6 +863,7 @@ func CreateModelFromWire(d *canonical.Decoder, v *CreateModel) {
 		AbbreviationFromWire(d, v.Short)
 		d.Leave()
 	}
+	v.OpenMode = d.Bool(2)
 }
 
 // AbbreviationToWire fills the wire form of the record.
@@ -1990,7 +1994,7 @@ func OperationToWire(e *canonical.Encoder, value Operation) {
 		e.Variant(16, canonical.SizeOf(1, 0))
 		SetMaterializedToWire(e, v)
 	case *SetSource:
-		e.Variant(17, canonical.SizeOf(0, 1))
+		e.Variant(17, v.WireSize())
 		SetSourceToWire(e, v)
 	case *SetDecoding:
 		e.Variant(18, canonical.SizeOf(0, 1))

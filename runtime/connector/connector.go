@@ -35,6 +35,8 @@ type Payloads struct {
 	Positions []Position
 	// Topics holds the topic or subject of each of Records, where the source has those and no positions.
 	Topics []string
+	// Metadata takes the place of Topics for a source that has more to tell, and was opened with Metadata.
+	Metadata []*Position
 	// Headers holds the headers of each of Records, or one list that all records share; nil unless
 	// the source was opened with Headers.
 	Headers [][]Header
@@ -68,6 +70,8 @@ type Position struct {
 	Tombstone bool
 	// Log lets state downstream know the record when it comes again; nil if it never does.
 	Log *ack.Log
+	// Properties has further metadata of the source as texts, under the names of spec/connector.
+	Properties []Header
 }
 
 // NoPartition marks a position in a system without partitions. Only its topic is shown to users.
@@ -123,8 +127,8 @@ type SourceConfig struct {
 	Secrets content.Secrets
 	// Host is nil outside a server.
 	Host HostIdentity
-	// Headers tells that the headers of records are read.
-	Headers bool
+	// Headers and Metadata tell that those of the records are read.
+	Headers, Metadata bool
 	// Framing is what the codec allows.
 	Framing Framing
 	// Signaling is the protocol of the endpoint or the client; nil without one.
@@ -205,6 +209,8 @@ type Attributes struct {
 	// Topic takes the place of the sink's own, and Retain lets the broker keep the message for later subscribers.
 	Topic            string
 	HasTopic, Retain bool
+	// Exchange is that of RabbitMQ, where Topic is the routing key.
+	Exchange string
 }
 
 // Sink publishes records to one destination.

@@ -405,6 +405,13 @@ func (e *emitter) attributes(b *batch.Batch) []connector.Attributes {
 			for row := range all {
 				all[row].Topic, all[row].HasTopic = topics.Value(row), topics.IsValid(row)
 			}
+		case revision.RecordAttributeExchange:
+			exchanges := column.(*array.String)
+			for row := range all {
+				if exchanges.IsValid(row) {
+					all[row].Exchange = exchanges.Value(row)
+				}
+			}
 		case revision.RecordAttributeRetain:
 			marks := column.(*array.Boolean)
 			for row := range all {

@@ -55,7 +55,7 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 	if builder.err != nil {
 		return nil, builder.err
 	}
-	source, err := openSource(ctx, env, task, plan, work.headers)
+	source, err := openSource(ctx, env, task, plan, work.headers, work.positions)
 	if err != nil {
 		return nil, openingFailure(planned.Identity, err)
 	}

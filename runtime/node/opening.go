@@ -43,22 +43,22 @@ func openingFailure(node revision.Identity, cause error) error {
 }
 
 // openSource opens the source of an ingestor, or one that keeps trying.
-func openSource(ctx context.Context, env *Environment, task *Task, plan *revision.Ingestor, headers bool) (connector.Source, error) {
+func openSource(ctx context.Context, env *Environment, task *Task, plan *revision.Ingestor, headers, metadata bool) (connector.Source, error) {
 	task.notices = newNotices(env, task.identity)
 	declared := driver.UseSource(plan.Source).Client
 	return newReopeningSource(ctx, task.identity.Name, opener[connector.Source]{
 		client: func() (*revision.Client, error) { return env.instantiate(declared) },
 		with: func(ctx context.Context, client *revision.Client) (connector.Source, error) {
-			return makeSource(ctx, env, task, plan, client, headers)
+			return makeSource(ctx, env, task, plan, client, headers, metadata)
 		},
 	})
 }
 
-func makeSource(ctx context.Context, env *Environment, task *Task, plan *revision.Ingestor, client *revision.Client, headers bool) (connector.Source, error) {
+func makeSource(ctx context.Context, env *Environment, task *Task, plan *revision.Ingestor, client *revision.Client, headers, metadata bool) (connector.Source, error) {
 	identity := task.identity
 	config := connector.SourceConfig{
 		Domain: env.Revision.Domain, Ingestor: identity.Name, Source: plan.Source, Delivery: plan.Delivery, Quiesce: plan.Quiesce, Progress: task.progress,
-		Headers: headers, Clock: env.Clock, Origin: env.Revision.Origin, Holding: env.holding(identity), Backlog: env.Backlogs[identity],
+		Headers: headers, Metadata: metadata, Clock: env.Clock, Origin: env.Revision.Origin, Holding: env.holding(identity), Backlog: env.Backlogs[identity],
 		Sessions: env.Sessions, Notices: task.notices, Client: client, Host: env.HostIdentity,
 	}
 	if n, is := task.work.(*ingestor); is {

@@ -73,7 +73,7 @@ func TestSourcesAreOpenedLater(t *testing.T) {
 			}
 			return running, nil
 		}})
-		opened, err := openSource(t.Context(), env, &Task{identity: revision.Identity{Name: "in"}}, &ingesting, false)
+		opened, err := openSource(t.Context(), env, &Task{identity: revision.Identity{Name: "in"}}, &ingesting, false, false)
 		require.NoError(t, err)
 		require.Nil(t, opened.(connector.Partitioned).Assignment())
 		ctx, cancel := context.WithCancel(t.Context())
@@ -96,7 +96,7 @@ func TestSourcesAreOpenedLater(t *testing.T) {
 func TestUnopenedSourcesEndWithTheirContext(t *testing.T) {
 	env := mounting(t, connector.System{})
 	env.Revision.Clients[0].Settings[0].Value = "{{ cert }}"
-	opened, err := openSource(t.Context(), env, &Task{identity: revision.Identity{Name: "in"}}, &ingesting, false)
+	opened, err := openSource(t.Context(), env, &Task{identity: revision.Identity{Name: "in"}}, &ingesting, false, false)
 	require.NoError(t, err)
 	ctx, cancel := context.WithCancel(t.Context())
 	told, done := &heard{}, make(chan error, 1)
@@ -116,16 +116,16 @@ func TestDefectsOfSourcesAreNotRetried(t *testing.T) {
 		return nil, fault
 	}})
 	faults = []error{defect}
-	_, err := openSource(t.Context(), env, &Task{identity: revision.Identity{}}, &ingesting, false)
+	_, err := openSource(t.Context(), env, &Task{identity: revision.Identity{}}, &ingesting, false, false)
 	require.ErrorIs(t, err, defect)
 	synctest.Test(t, func(t *testing.T) {
 		faults = []error{&failure.ConnectorSettingMissing{}, defect}
-		opened, err := openSource(t.Context(), env, &Task{identity: revision.Identity{}}, &ingesting, false)
+		opened, err := openSource(t.Context(), env, &Task{identity: revision.Identity{}}, &ingesting, false, false)
 		require.NoError(t, err)
 		require.ErrorIs(t, opened.Run(t.Context(), &heard{}), defect)
 	})
 	delete(env.Connectors, "NATS")
-	_, err = openSource(t.Context(), env, &Task{identity: revision.Identity{}}, &ingesting, false)
+	_, err = openSource(t.Context(), env, &Task{identity: revision.Identity{}}, &ingesting, false, false)
 	require.ErrorIs(t, err, failure.CodeConnectorMissing)
 }
 
@@ -140,7 +140,7 @@ func TestMissingContentFailsTheBuild(t *testing.T) {
 	var step *failure.BuildStep
 	require.ErrorAs(t, err, &step)
 	require.Equal(t, "resource", step.Step)
-	_, err = openSource(t.Context(), env, &Task{identity: revision.Identity{}}, &ingesting, false)
+	_, err = openSource(t.Context(), env, &Task{identity: revision.Identity{}}, &ingesting, false, false)
 	require.ErrorIs(t, err, failure.CodeResourceMissing)
 }
 

@@ -2,6 +2,7 @@ package node
 
 import (
 	"encoding/base64"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -21,6 +22,8 @@ func (n *ingestor) position(payloads *connector.Payloads, record int) connector.
 	switch {
 	case payloads.Positions != nil:
 		return payloads.Positions[record]
+	case payloads.Metadata != nil:
+		return *payloads.Metadata[record]
 	case payloads.Topics != nil:
 		return connector.Position{Topic: payloads.Topics[record], Partition: connector.NoPartition}
 	}
@@ -34,6 +37,9 @@ func positionColumns(fields []revision.Field, positions []connector.Position) []
 		builder := array.NewBuilder(memory.DefaultAllocator, columnar.ArrowType(field.Type))
 		builder.Reserve(len(positions))
 		add := metadataFields[field.Name]
+		if add == nil {
+			add = func(b array.Builder, p *connector.Position) { appendProperty(b, &field, p.Properties) }
+		}
 		for at := range positions {
 			add(builder, &positions[at])
 		}
@@ -87,4 +93,19 @@ func appendTopic(b array.Builder, p *connector.Position) {
 		topic = strings.ToValidUTF8(topic, "\ufffd")
 	}
 	b.(*array.StringBuilder).Append(topic)
+}
+
+// appendProperty appends the property of a field. One that is missing is null, or else the zero value.
+func appendProperty(b array.Builder, field *revision.Field, properties []connector.Header) {
+	at := slices.IndexFunc(properties, func(p connector.Header) bool { return p.Name == field.Name })
+	switch texts, textual := b.(*array.StringBuilder); {
+	case at >= 0 && textual:
+		texts.Append(strings.ToValidUTF8(properties[at].Value, "\ufffd"))
+	case at >= 0:
+		_ = b.AppendValueFromString(properties[at].Value) // the source has written a value of the type
+	case field.Nullable:
+		b.AppendNull()
+	default:
+		b.AppendEmptyValue()
+	}
 }

@@ -27,6 +27,7 @@ var attributeTypes = map[revision.RecordAttribute]datatype.Type{
 	revision.RecordAttributeMethod:    {Kind: datatype.KindString},
 	revision.RecordAttributePath:      {Kind: datatype.KindString},
 	revision.RecordAttributeTopic:     {Kind: datatype.KindString},
+	revision.RecordAttributeExchange:  {Kind: datatype.KindString},
 	revision.RecordAttributeRetain:    {Kind: datatype.KindBool},
 }
 

@@ -23,13 +23,14 @@ sinks:
     headers: true
   - variant: RabbitMQSink
     name: RABBITMQ
-    doc: A RabbitMQ queue.
+    doc: A RabbitMQ queue or exchange.
     clients: [{field: Client, type: RABBITMQ}]
     names: [{field: Queue, clause: QUEUE}]
     mode: {field: Mode, offered: [NO_ACK, ACK]}
     codec: REQUIRED
     construction: FULL
     headers: true
+    writes: [write_exchange, write_routing_key]
   - variant: RedisSink
     name: REDIS PUBSUB
     doc: A Redis channel.

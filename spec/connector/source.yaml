@@ -66,9 +66,24 @@ sources:
     names: [{field: Queue, clause: QUEUE}]
     entities: [RABBITMQ_QUEUE]
     instances: true
-    mode: {field: Mode, offered: [ACK SEQUENTIAL]}
+    mode: {field: Mode, parallel: Parallel, offered: [ACK SEQUENTIAL, ACK PARALLEL]}
     quiesce: [SUSPEND]
     headers: true
+    metadata:
+      - {name: exchange, type: STRING}
+      - {name: routing_key, type: STRING}
+      - {name: redelivered, type: BOOL}
+      - {name: priority, type: I32}
+      - {name: timestamp, type: DATETIME, nullable: true}
+      - {name: message_id, type: STRING, nullable: true}
+      - {name: correlation_id, type: STRING, nullable: true}
+      - {name: reply_to, type: STRING, nullable: true}
+      - {name: type, type: STRING, nullable: true}
+      - {name: content_type, type: STRING, nullable: true}
+      - {name: content_encoding, type: STRING, nullable: true}
+      - {name: expiration, type: STRING, nullable: true}
+      - {name: user_id, type: STRING, nullable: true}
+      - {name: app_id, type: STRING, nullable: true}
     codec: true
     placed: true
   - variant: SQSSource
@@ -79,7 +94,7 @@ sources:
     names: [{field: Queue, clause: QUEUE}]
     entities: [SQS_QUEUE]
     instances: true
-    mode: {field: Mode, offered: [ACK SEQUENTIAL]}
+    mode: {field: Mode, parallel: Parallel, offered: [ACK SEQUENTIAL, ACK PARALLEL]}
     quiesce: [SUSPEND]
     headers: true
     codec: true

@@ -20,7 +20,7 @@ structs:
   - {name: SetBranching, doc: SET BRANCHED BY or UNBRANCHED., fields: [{name: Branching, type: model.Branching, doc: The new branch.}]}
   - {name: SetMaterialized, doc: SET or DROP MATERIALIZED STATE of a relay., fields: [{name: Materialized, type: bool, doc: SET instead of DROP.}]}
 
-  - {name: SetSource, doc: SET FROM of an ingestor., fields: [{name: Source, type: model.Source, doc: The new source.}]}
+  - {name: SetSource, doc: SET FROM of an ingestor., fields: [{name: Source, type: model.Source, doc: The new source.}, {name: OpenMode, type: bool, doc: "It is a queue without MODE, which the registry chooses."}]}
   - {name: SetDecoding, doc: SET DECODE USING of an ingestor., fields: [{name: Codec, type: string, pattern: name, doc: The new codec.}]}
   - {name: SetTimestamp, doc: SET or DROP TIMESTAMP of an ingestor., fields: [{name: Timestamp, type: "?model.Timestamp", doc: "The event time; absent for DROP."}]}
   - {name: SetQuiesce, doc: SET QUIESCE of an ingestor., fields: [{name: Quiesce, type: model.Quiesce, doc: The new mode.}]}

@@ -90,20 +90,25 @@ structs:
       - {name: Subscription, type: string, pattern: external, doc: Verbatim subscription.}
       - {name: Instances, type: u64, bound: Instances, min: 1, doc: Consumers of the subscription.}
       - {name: Mode, type: SourceMode, only: [AckSequential, AckParallel, NoAckParallel], doc: "ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL."}
+  - name: QueueParallel
+    doc: What ACK PARALLEL adds to the mode of a queue.
+    fields: [{name: Max, type: u64, bound: Count, min: 1, doc: Records in flight.}, {name: BatchTimeout, type: Duration, doc: Longest wait for a full group.}]
   - name: RabbitMQSource
-    doc: FROM RABBITMQ, ACK SEQUENTIAL.
+    doc: FROM RABBITMQ.
     fields:
       - {name: Client, type: string, ref: CLIENT, role: client, doc: A RABBITMQ client.}
       - {name: Queue, type: string, pattern: external, doc: Verbatim queue.}
       - {name: Instances, type: u64, bound: Instances, min: 1, doc: Consumers of the queue.}
-      - {name: Mode, type: AckSequential, doc: The only mode.}
+      - {name: Mode, type: AckSequential, doc: What both ACK modes have.}
+      - {name: Parallel, type: "?QueueParallel", doc: Absent for ACK SEQUENTIAL.}
   - name: SQSSource
-    doc: FROM SQS, ACK SEQUENTIAL.
+    doc: FROM SQS.
     fields:
       - {name: Client, type: string, ref: CLIENT, role: client, doc: An SQS client.}
       - {name: Queue, type: string, pattern: external, doc: Verbatim queue.}
       - {name: Instances, type: u64, bound: Instances, min: 1, doc: Receivers of the queue.}
-      - {name: Mode, type: AckSequential, doc: The only mode.}
+      - {name: Mode, type: AckSequential, doc: What both ACK modes have.}
+      - {name: Parallel, type: "?QueueParallel", doc: Absent for ACK SEQUENTIAL.}
   - name: RedisSource
     doc: FROM REDIS PUBSUB, NO_ACK SEQUENTIAL.
     fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A REDIS client.}, {name: Channel, type: string, pattern: external, doc: Verbatim channel.}]

@@ -65,7 +65,7 @@ enums:
       - {name: CHANGE, doc: "Definitions, transactions, uploads, START and STOP; CONFIG values and sensitive fields."}
       - {name: ADMIN, doc: "GRANT and REVOKE; on the cluster also users, domains, nodes and backups."}
 structs:
-  - {name: CreateModel, doc: Stores a new Model., form: CREATE, class: MODEL, right: CHANGE, leaves: DECLARATION, subject: Model, needs_domain: true, fields: [{name: IfNotExists, type: bool, doc: An existing key is a success.}, {name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Model, type: model.Model, doc: The new Model.}, {name: OrReplace, type: bool, doc: An existing Model of the key is replaced.}, {name: Short, type: "?Abbreviation", doc: Absent when the Model is whole and the only one.}]}
+  - {name: CreateModel, doc: Stores a new Model., form: CREATE, class: MODEL, right: CHANGE, leaves: DECLARATION, subject: Model, needs_domain: true, fields: [{name: IfNotExists, type: bool, doc: An existing key is a success.}, {name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Model, type: model.Model, doc: The new Model.}, {name: OrReplace, type: bool, doc: An existing Model of the key is replaced.}, {name: Short, type: "?Abbreviation", doc: Absent when the Model is whole and the only one.}, {name: OpenMode, type: bool, doc: "The source is a queue without MODE, which the registry chooses."}]}
   - name: Abbreviation
     doc: What a short statement implies, and what it leaves to other Models. A row sink without values takes all fields of its input.
     fields:

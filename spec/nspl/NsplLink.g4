@@ -55,8 +55,8 @@ nextPage : NEXT PAGE ( HEADER | JAQ QUOTED ( AS QUOTED )? ) ;
 pollCursor : CURSOR JAQ QUOTED AS QUOTED ;
 prometheusSource : PROMETHEUS clientRef QUERY QUOTED EVERY duration ;
 pulsarSource : PULSAR clientRef TOPIC externalName SUBSCRIPTION externalName instances? ( MODE logMode )? ;
-rabbitmqSource : RABBITMQ clientRef QUEUE externalName instances? ( MODE ackSequential )? ;
-sqsSource : SQS clientRef QUEUE externalName instances? ( MODE ackSequential )? ;
+rabbitmqSource : RABBITMQ clientRef QUEUE externalName instances? ( MODE queueMode )? ;
+sqsSource : SQS clientRef QUEUE externalName instances? ( MODE queueMode )? ;
 redisSource : REDIS PUBSUB clientRef CHANNEL externalName ( MODE noAckSequential )? ;
 jetStreamSource
     : NATS JETSTREAM clientRef STREAM externalName CONSUMER externalName ( SUBJECT externalName )? instances? ( MODE logMode )?
@@ -75,6 +75,7 @@ requiredUsers : REQUIRE USER userRef ( ',' userRef )* ;
 
 instances : INSTANCES count ;
 logMode : ackParallel | ackSequential | noAckParallel ;
+queueMode : ackParallel | ackSequential ;
 mqttMode : logMode | noAck SEQUENTIAL ;
 ackParallel : ACK parallel? batchTimeout? ackTimeout? retry? ;
 batchTimeout : BATCH TIMEOUT duration ;

@@ -7,7 +7,7 @@ roots: [Values]
 enums:
   - name: RecordAttribute
     doc: What an emitted record has beside its payload and headers.
-    values: [{name: KEY, doc: A STRING.}, {name: TIMESTAMP, doc: A DATETIME.}, {name: TOMBSTONE, doc: A BOOL; true drops the payload.}, {name: KEY_BASE64, doc: A STRING in Base64.}, {name: METHOD, doc: A STRING; of a request.}, {name: PATH, doc: "A STRING; of a request, or one level of that of an object."}, {name: TOPIC, doc: A STRING; of a message.}, {name: RETAIN, doc: A BOOL; of a message.}]
+    values: [{name: KEY, doc: A STRING.}, {name: TIMESTAMP, doc: A DATETIME.}, {name: TOMBSTONE, doc: A BOOL; true drops the payload.}, {name: KEY_BASE64, doc: A STRING in Base64.}, {name: METHOD, doc: A STRING; of a request.}, {name: PATH, doc: "A STRING; of a request, or one level of that of an object."}, {name: TOPIC, doc: A STRING; of a message.}, {name: RETAIN, doc: A BOOL; of a message.}, {name: EXCHANGE, doc: "A STRING; of a message, whose TOPIC is its routing key."}]
   - name: ColumnSource
     doc: Where a program reads a column from.
     values:

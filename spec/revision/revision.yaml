@@ -511,8 +511,8 @@ structs:
     doc: NATS subject; confirming modes publish through JetStream.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Subject, type: string, doc: Subject.}]
   - name: RabbitMQSink
-    doc: RabbitMQ queue.
-    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Queue, type: string, doc: Queue.}]
+    doc: RabbitMQ queue or exchange. What no row computes is the sink's own route.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Queue, type: string, doc: Routing key.}, {name: Exchange, type: string, doc: Empty for the default exchange.}, {name: Computed, type: bool, doc: "Each row computes its exchange, so Queue need not name a queue."}]
   - name: SentrySink
     doc: Sentry project.
     fields: [{name: Client, type: u32, doc: Index in Clients.}]

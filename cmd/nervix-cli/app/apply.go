@@ -104,13 +104,10 @@ func (r *applying) apply(ctx context.Context, session *applier.Session, file *ap
 	}
 	obstacle := ""
 	if r.keepState && plan.Resumable() {
-		switch can, err := session.CanResume(ctx); {
-		case err != nil:
-			return err
-		case can:
-			plan.Resume()
-		default:
+		if plan.Present.Upgrading {
 			obstacle = ", and START RESUME needs release 4 on every node"
+		} else {
+			plan.Resume()
 		}
 	}
 	// Whoever may only read a domain can still see the difference.

@@ -38,20 +38,25 @@ func (s *Session) Plan(ctx context.Context, f *apply.File) (*apply.Plan, error) 
 	if err != nil {
 		return nil, err
 	}
+	raised, err := s.raised(ctx)
+	if err != nil {
+		return nil, err
+	}
+	present.Upgrading = !raised
 	return apply.NewPlan(f, present)
 }
 
-// resumeRelease is the first that has START RESUME.
-const resumeRelease = 4
+// release is that of this build. It is the first with START RESUME, and with ACK PARALLEL for queues.
+const release = 4
 
-// CanResume reports whether every node knows START RESUME.
-func (s *Session) CanResume(ctx context.Context) (bool, error) {
+// raised reports whether every node runs it.
+func (s *Session) raised(ctx context.Context) (bool, error) {
 	var status document.ClusterStatus
 	err := s.document(ctx, &statement.ShowClusterStatus{Format: statement.FormatJson}, &status)
 	if errors.Is(err, failure.CodeSyntax) { // Releases 1 and 2 have no such document.
 		return false, nil
 	}
-	return status.Release >= resumeRelease, err
+	return status.Release >= release, err
 }
 
 // countRelays adds the rows of the materialized relays that a plan discards, where the server tells them.

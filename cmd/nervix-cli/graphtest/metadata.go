@@ -10,6 +10,7 @@ import (
 
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/cmd/nervix-cli/replay"
+	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution/offline"
@@ -17,9 +18,10 @@ import (
 
 // setters put one value of metadata into a position, and report whether it has its type.
 var setters = map[string]func(to *connector.Position, text string) bool{
-	"topic":   func(to *connector.Position, text string) bool { to.Topic = text; return true },
-	"subject": func(to *connector.Position, text string) bool { to.Topic = text; return true },
-	"key":     func(to *connector.Position, text string) bool { to.Key = append([]byte{}, text...); return true },
+	"topic":     func(to *connector.Position, text string) bool { to.Topic = text; return true },
+	"subject":   func(to *connector.Position, text string) bool { to.Topic = text; return true },
+	"peer_addr": func(to *connector.Position, text string) bool { to.Topic = text; return true },
+	"key":       func(to *connector.Position, text string) bool { to.Key = append([]byte{}, text...); return true },
 	"key_base64": func(to *connector.Position, text string) bool {
 		key, err := base64.StdEncoding.DecodeString(text)
 		to.Key = key
@@ -46,6 +48,16 @@ var setters = map[string]func(to *connector.Position, text string) bool{
 	},
 }
 
+// property returns the setter of any other field.
+func property(field *revision.Field) func(*connector.Position, string) bool {
+	return func(to *connector.Position, text string) bool {
+		to.Properties = append(to.Properties, connector.Header{Name: field.Name, Value: text})
+		_, err := strconv.ParseUint(text, 10, 8)
+		return field.Type.Kind == datatype.KindString || field.Type.Kind == datatype.KindI32 && err == nil ||
+			field.Type.Kind == datatype.KindBool && (text == "true" || text == "false")
+	}
+}
+
 func (r *run) metadataOf(step *Step) *yaml.Node {
 	if step.Metadata.Kind != 0 {
 		return &step.Metadata
@@ -62,9 +74,12 @@ func (r *run) withMetadata(feed offline.Feed, step *Step, entry *replay.Entry) (
 	taken := false
 	for _, value := range named(r.metadataOf(step)) {
 		at := slices.IndexFunc(entry.Plan.Metadata, func(field revision.Field) bool { return field.Name == value.name })
-		set := setters[value.name]
-		if at < 0 || set == nil {
+		if at < 0 {
 			continue
+		}
+		set := setters[value.name]
+		if set == nil {
+			set = property(&entry.Plan.Metadata[at])
 		}
 		if taken, r.given[value.Node] = true, true; value.Tag != "!!null" && (value.Kind != yaml.ScalarNode || !set(&position, value.Value)) {
 			return feed, r.invalid(value.Line, "this is no %s, which is of type %s", value.name, entry.Plan.Metadata[at].Type.Kind)

@@ -249,12 +249,14 @@ var attributes = map[function.ID]struct {
 	kind revision.RecordAttribute
 	from datatype.Kind
 }{
-	function.WriteKey:       {revision.RecordAttributeKey, datatype.KindString},
-	function.WriteKeyBase64: {revision.RecordAttributeKeyBase64, datatype.KindString},
-	function.WriteTimestamp: {revision.RecordAttributeTimestamp, datatype.KindDatetime},
-	function.WriteTombstone: {revision.RecordAttributeTombstone, datatype.KindBool},
-	function.WriteTopic:     {revision.RecordAttributeTopic, datatype.KindString},
-	function.WriteRetain:    {revision.RecordAttributeRetain, datatype.KindBool},
+	function.WriteKey:        {revision.RecordAttributeKey, datatype.KindString},
+	function.WriteKeyBase64:  {revision.RecordAttributeKeyBase64, datatype.KindString},
+	function.WriteTimestamp:  {revision.RecordAttributeTimestamp, datatype.KindDatetime},
+	function.WriteTombstone:  {revision.RecordAttributeTombstone, datatype.KindBool},
+	function.WriteTopic:      {revision.RecordAttributeTopic, datatype.KindString},
+	function.WriteExchange:   {revision.RecordAttributeExchange, datatype.KindString},
+	function.WriteRoutingKey: {revision.RecordAttributeTopic, datatype.KindString},
+	function.WriteRetain:     {revision.RecordAttributeRetain, datatype.KindBool},
 }
 
 func (r *resolver) attribute(path string, position int, id function.ID, call model.Invocation, env *typing.Environment, built *Construction) {

@@ -2797,6 +2797,21 @@ func DrawPulsarSource(t *rapid.T, depth int) *model.PulsarSource {
 	}
 }
 
+// QueueParallel draws values of any shape.
+func QueueParallel() *rapid.Generator[*model.QueueParallel] {
+	return rapid.Custom(func(t *rapid.T) *model.QueueParallel {
+		return DrawQueueParallel(t, canonicaltest.Depth)
+	})
+}
+
+// DrawQueueParallel draws a value that nests freely for depth levels.
+func DrawQueueParallel(t *rapid.T, depth int) *model.QueueParallel {
+	return &model.QueueParallel{
+		Max:          rapid.Uint64Min(1).Draw(t, "Max"),
+		BatchTimeout: *DrawDuration(t, depth-1),
+	}
+}
+
 // RabbitMQSource draws values of any shape.
 func RabbitMQSource() *rapid.Generator[*model.RabbitMQSource] {
 	return rapid.Custom(func(t *rapid.T) *model.RabbitMQSource {
@@ -2811,6 +2826,9 @@ func DrawRabbitMQSource(t *rapid.T, depth int) *model.RabbitMQSource {
 		Queue:     rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Queue"),
 		Instances: rapid.Uint64Min(1).Draw(t, "Instances"),
 		Mode:      *DrawAckSequential(t, depth-1),
+		Parallel: canonicaltest.Maybe(t, "Parallel", depth > 0, func() *model.QueueParallel {
+			return DrawQueueParallel(t, depth-1)
+		}),
 	}
 }
 
@@ -2828,6 +2846,9 @@ func DrawSQSSource(t *rapid.T, depth int) *model.SQSSource {
 		Queue:     rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Queue"),
 		Instances: rapid.Uint64Min(1).Draw(t, "Instances"),
 		Mode:      *DrawAckSequential(t, depth-1),
+		Parallel: canonicaltest.Maybe(t, "Parallel", depth > 0, func() *model.QueueParallel {
+			return DrawQueueParallel(t, depth-1)
+		}),
 	}
 }
 

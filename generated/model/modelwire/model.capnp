@@ -2038,8 +2038,16 @@ struct PulsarSource {
   # ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL.
 }
 
+struct QueueParallel {
+  # What ACK PARALLEL adds to the mode of a queue.
+  max @0 :UInt64;
+  # Records in flight.
+  batchTimeout @1 :Duration;
+  # Longest wait for a full group.
+}
+
 struct RabbitMQSource {
-  # FROM RABBITMQ, ACK SEQUENTIAL.
+  # FROM RABBITMQ.
   client @0 :Text;
   # A RABBITMQ client.
   queue @1 :Text;
@@ -2047,11 +2055,13 @@ struct RabbitMQSource {
   instances @2 :UInt64;
   # Consumers of the queue.
   mode @3 :AckSequential;
-  # The only mode.
+  # What both ACK modes have.
+  parallel @4 :QueueParallel;
+  # Absent for ACK SEQUENTIAL.
 }
 
 struct SQSSource {
-  # FROM SQS, ACK SEQUENTIAL.
+  # FROM SQS.
   client @0 :Text;
   # An SQS client.
   queue @1 :Text;
@@ -2059,7 +2069,9 @@ struct SQSSource {
   instances @2 :UInt64;
   # Receivers of the queue.
   mode @3 :AckSequential;
-  # The only mode.
+  # What both ACK modes have.
+  parallel @4 :QueueParallel;
+  # Absent for ACK SEQUENTIAL.
 }
 
 struct RedisSource {

@@ -596,7 +596,7 @@ func AttributeWrite() *rapid.Generator[*revision.AttributeWrite] {
 // DrawAttributeWrite draws a value that nests freely for depth levels.
 func DrawAttributeWrite(t *rapid.T, depth int) *revision.AttributeWrite {
 	return &revision.AttributeWrite{
-		Attribute: revision.RecordAttribute(rapid.Uint8Range(0, 7).Draw(t, "Attribute")),
+		Attribute: revision.RecordAttribute(rapid.Uint8Range(0, 8).Draw(t, "Attribute")),
 		Position:  rapid.Uint32().Draw(t, "Position"),
 		Value:     *DrawBlock(t, depth-1),
 		Fields: canonicaltest.List(t, "Fields", 0, 3, func() string {
@@ -2336,8 +2336,10 @@ func RabbitMQSink() *rapid.Generator[*revision.RabbitMQSink] {
 // DrawRabbitMQSink draws a value that nests freely for depth levels.
 func DrawRabbitMQSink(t *rapid.T, _ int) *revision.RabbitMQSink {
 	return &revision.RabbitMQSink{
-		Client: rapid.Uint32().Draw(t, "Client"),
-		Queue:  canonicaltest.Text().Draw(t, "Queue"),
+		Client:   rapid.Uint32().Draw(t, "Client"),
+		Queue:    canonicaltest.Text().Draw(t, "Queue"),
+		Exchange: canonicaltest.Text().Draw(t, "Exchange"),
+		Computed: rapid.Bool().Draw(t, "Computed"),
 	}
 }
 

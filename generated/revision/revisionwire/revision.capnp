@@ -23,6 +23,8 @@ enum RecordAttribute {
   # A STRING; of a message.
   retain @7;
   # A BOOL; of a message.
+  exchange @8;
+  # A STRING; of a message, whose TOPIC is its routing key.
 }
 
 enum ColumnSource {
@@ -1787,11 +1789,15 @@ struct NatsSink {
 }
 
 struct RabbitMQSink {
-  # RabbitMQ queue.
+  # RabbitMQ queue or exchange. What no row computes is the sink's own route.
   client @0 :UInt32;
   # Index in Clients.
   queue @1 :Text;
-  # Queue.
+  # Routing key.
+  exchange @2 :Text;
+  # Empty for the default exchange.
+  computed @3 :Bool;
+  # Each row computes its exchange, so Queue need not name a queue.
 }
 
 struct SentrySink {

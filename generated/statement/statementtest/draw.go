@@ -268,7 +268,8 @@ func SetSource() *rapid.Generator[*statement.SetSource] {
 // DrawSetSource draws a value that nests freely for depth levels.
 func DrawSetSource(t *rapid.T, depth int) *statement.SetSource {
 	return &statement.SetSource{
-		Source: modeltest.DrawSource(t, depth-1),
+		Source:   modeltest.DrawSource(t, depth-1),
+		OpenMode: rapid.Bool().Draw(t, "OpenMode"),
 	}
 }
 
@@ -873,6 +874,7 @@ func DrawCreateModel(t *rapid.T, depth int) *statement.CreateModel {
 		Short: canonicaltest.Maybe(t, "Short", depth > 0, func() *statement.Abbreviation {
 			return DrawAbbreviation(t, depth-1)
 		}),
+		OpenMode: rapid.Bool().Draw(t, "OpenMode"),
 	}
 }
 

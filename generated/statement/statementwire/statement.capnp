@@ -247,6 +247,8 @@ struct SetSource {
   # SET FROM of an ingestor.
   source @0 :Model.Source;
   # The new source.
+  openMode @1 :Bool;
+  # It is a queue without MODE, which the registry chooses.
 }
 
 struct SetDecoding {
@@ -513,6 +515,8 @@ struct CreateModel {
   # An existing Model of the key is replaced.
   short @4 :Abbreviation;
   # Absent when the Model is whole and the only one.
+  openMode @5 :Bool;
+  # The source is a queue without MODE, which the registry chooses.
 }
 
 struct Abbreviation {

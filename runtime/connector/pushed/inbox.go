@@ -27,6 +27,8 @@ type Message struct {
 	Topic []byte
 	// Headers is nil unless the source reads them.
 	Headers []connector.Header
+	// Metadata is set for all messages of a source that has more than a topic, if the ingestor reads it.
+	Metadata *connector.Position
 	// From is nil unless the system waits for an acknowledgement. Number counts such messages of a connection.
 	From   Acknowledger
 	Number uint64

@@ -232,6 +232,9 @@ func payloads(earlier connector.Payloads, messages []Message, arrived int64) con
 	group, size := connector.Payloads{Records: earlier.Records[:0], Arrived: arrived}, 0
 	for i := range messages {
 		group.Records, size = append(group.Records, messages[i].Payload), size+len(messages[i].Topic)
+		if messages[i].Metadata != nil {
+			group.Metadata = append(group.Metadata, messages[i].Metadata)
+		}
 		if messages[i].Headers != nil {
 			if group.Headers == nil {
 				group.Headers = make([][]connector.Header, len(messages))

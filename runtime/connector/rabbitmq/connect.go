@@ -23,11 +23,11 @@ import (
 const (
 	// silence is how long a broker may take for a connection with its channel, or for a confirmation without ACK TIMEOUT.
 	silence = 30 * time.Second
-	// heartbeat is asked of the broker. The library gives a connection up after one and a half of it.
+	// heartbeat is asked of the broker. A connection is given up after one and a half of it.
 	heartbeat = 10 * time.Second
 	// farewell bounds the orderly end of a connection.
 	farewell = 2 * time.Second
-	// longestName is that of a queue or a header.
+	// longestName is that of a queue, an exchange, a routing key or a header.
 	longestName = 255
 	// queueGone is the gap of a queue that was there.
 	queueGone = "the queue is gone, or its node of the broker is away; if it was deleted, was auto-delete or was not durable, the messages that it held are missing"
@@ -95,6 +95,7 @@ func (d *dialer) logins() []amqp.Authentication {
 type line struct {
 	*amqp.Channel
 	conn *amqp.Connection
+	wire *wire
 	// cut closes the socket, which ends every call. Any goroutine may call it, also twice.
 	cut    func()
 	closed chan *amqp.Error
@@ -109,13 +110,13 @@ func (d *dialer) dial(ctx context.Context, name string, prepare func(*line) erro
 	if err != nil {
 		return nil, err
 	}
-	l := &line{cut: func() { _ = remote.Socket(stream).Close() }}
+	l := &line{wire: newWire(stream), cut: func() { _ = remote.Socket(stream).Close() }}
 	defer context.AfterFunc(ctx, l.cut)()
-	l.conn, err = amqp.Open(stream, amqp.Config{
+	l.conn, err = amqp.Open(l.wire, amqp.Config{
 		SASL: d.logins(), Vhost: d.vhost, Heartbeat: heartbeat, Locale: "en_US", Properties: amqp.Table{"product": "nervix", "connection_name": name},
 	})
 	if err == nil {
-		l.Channel, err = l.conn.Channel()
+		err = l.open()
 	}
 	if err != nil {
 		l.cut()
@@ -124,12 +125,20 @@ func (d *dialer) dial(ctx context.Context, name string, prepare func(*line) erro
 		}
 		return nil, explain("the login", err)
 	}
-	l.closed = l.NotifyClose(make(chan *amqp.Error, 1))
 	if err := prepare(l); err != nil {
 		l.close()
 		return nil, err
 	}
 	return l, nil
+}
+
+// open gives the line a new channel.
+func (l *line) open() error {
+	channel, err := l.conn.Channel()
+	if err == nil {
+		l.Channel, l.closed = channel, channel.NotifyClose(make(chan *amqp.Error, 1))
+	}
+	return err
 }
 
 // close ends the connection in order, so that the broker has read all acknowledgements.

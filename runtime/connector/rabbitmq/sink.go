@@ -19,6 +19,8 @@ import (
 const (
 	// mostUnconfirmed bounds the window, and is that of NO_ACK.
 	mostUnconfirmed = 1024
+	// mostExchanges bounds those that are remembered.
+	mostExchanges = 4096
 	// alwaysFits is a size of a body that every broker takes.
 	alwaysFits = 1 << 10
 	// headerOverhead is what a header takes beside its name and value, and frameOverhead what their frame takes beside them.
@@ -27,24 +29,32 @@ const (
 
 var (
 	errNoQueue = &failure.BrokerRefusal{Request: "the publication", Reason: "there is no such queue"}
+	errUnbound = &failure.BrokerRefusal{Request: "the publication", Reason: "no queue is bound to the exchange for the routing key"}
 	errNack    = &failure.BrokerRefusal{Request: "the publication", Reason: "the queue is full or unavailable"}
 )
 
 type sink struct {
 	*dialer
 	config connector.SinkConfig
-	queue  string
 	window connector.Window
+	// own is the route that no row has chosen. computed tells that each row chooses its exchange.
+	own      route
+	computed bool
 
 	mu sync.Mutex // Publish and Close exclude each other
-	// line is nil without a connection. returns has room for a whole window, or the library would stall.
+	// line is nil without a connection. returns has room for a whole window, or the library would stall, and back is the oldest of them.
 	line    *line
 	returns chan amqp.Return
+	back    *amqp.Return
 	watcher sync.WaitGroup
 	blocked atomic.Bool
 	// proven is the largest body that the broker has taken. No handshake tells its limit, and a body above that closes the
 	// channel with all that is unconfirmed. So a larger one goes alone.
 	proven int
+	// exchanges have taken a message. A refusal closes the channel too, so the first for any other goes alone, as do the next wary ones.
+	exchanges map[string]bool
+	wary      int
+	strays    *connector.Strays
 	// filled tells that the queue has taken a message, and that no gap has told of its end.
 	filled   bool
 	confirms []*amqp.DeferredConfirmation
@@ -60,45 +70,31 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	if err != nil {
 		return nil, err
 	}
-	s := &sink{dialer: d, config: config, queue: plan.Queue, window: connector.NewWindow(config.Delivery, silence), proven: alwaysFits}
+	s := &sink{
+		dialer: d, config: config, window: connector.NewWindow(config.Delivery, silence), own: route{plan.Exchange, plan.Queue}, computed: plan.Computed,
+		proven: alwaysFits, exchanges: map[string]bool{},
+	}
+	s.strays = connector.NewStrays(s.own.place(), s.window.Timeout)
 	if s.window.Size > mostUnconfirmed || config.Delivery.Mode == revision.AckModeNoAck {
 		s.window.Size = mostUnconfirmed
 	}
 	return s, nil
 }
 
-// Connect implements connector.ConnectingSink. The look has a channel of its own, because a refusal closes that.
-func (s *sink) Connect(ctx context.Context) error {
-	if err := s.connect(ctx); err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(ctx, silence)
-	defer cancel()
-	defer context.AfterFunc(ctx, s.line.cut)()
-	channel, err := s.line.conn.Channel()
-	if err == nil {
-		_, err = channel.QueueDeclarePassive(s.queue, false, false, false, false, nil)
-		_ = channel.Close() // the answer is there
-	}
-	switch answer, is := errors.AsType[*amqp.Error](err); {
-	case is && answer.Code == amqp.NotFound:
-		return &failure.ExternalMissing{Kind: "queue", Name: s.queue}
-	case s.line.IsClosed():
-		return explain("the look for the queue", err)
-	}
-	return nil
-}
+// Connect implements connector.ConnectingSink.
+func (s *sink) Connect(ctx context.Context) error { return s.look(ctx, s.own.place()) }
 
 // Publish sends the messages; a closed sink connects again.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	defer s.judge(ctx, messages, outcomes)
 	for len(messages) > 0 {
 		count := 0
-		for count < len(messages) && len(messages[count].Payload) <= s.proven {
+		for count < len(messages) && s.wary == 0 && s.harmless(&messages[count]) {
 			count++
 		}
-		count = max(count, 1)
+		count, s.wary = max(count, 1), max(s.wary-1, 0)
 		if err := s.connect(ctx); err != nil {
 			connector.Fill(outcomes, s.unavailable(err))
 			return
@@ -111,6 +107,12 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	}
 }
 
+// harmless reports whether a message is not expected to close the channel.
+func (s *sink) harmless(message *connector.Message) bool {
+	exchange := s.route(message).exchange
+	return len(message.Payload) <= s.proven && (exchange == "" || s.exchanges[exchange])
+}
+
 // send sets the outcomes of some messages, and returns the first failure that is not that of a record.
 func (s *sink) send(ctx context.Context, messages []connector.Message, outcomes []error) (broken error) {
 	l := s.line
@@ -119,32 +121,40 @@ func (s *sink) send(ctx context.Context, messages []connector.Message, outcomes 
 	s.confirms = append(s.confirms[:0], make([]*amqp.DeferredConfirmation, len(messages))...)
 	s.window.Futures(outcomes, func(i int) (err error) {
 		publishing, err := s.publishing(&messages[i])
-		if err == nil {
-			s.confirms[i], err = l.PublishWithDeferredConfirm("", s.queue, true, false, publishing)
+		if to := s.route(&messages[i]); err == nil {
+			l.wire.cork(true)
+			s.confirms[i], err = l.PublishWithDeferredConfirm(to.exchange, to.key, true, false, publishing)
 		}
 		return err
 	}, func(i int) error {
-		confirmed := s.confirms[i].Wait()
+		if !s.confirms[i].Acked() {
+			l.wire.cork(false)
+		}
+		confirmed, to := s.confirms[i].Wait(), s.route(&messages[i])
 		switch progress(); {
-		case len(s.returns) > 0: // It comes before its confirmation, and does not tell which message it is.
-			if s.filled {
-				s.filled = false
-				s.config.Notices.Gap(0, queueGone)
-			}
-			return errNoQueue
+		case s.returned(&messages[i]):
+			return s.unrouted(to)
 		case !confirmed:
 			return errNack
+		case len(s.exchanges) > mostExchanges:
+			clear(s.exchanges)
+		case len(messages) == 1:
+			s.exchanges[to.exchange] = true
 		}
-		s.proven, s.filled = max(s.proven, len(messages[i].Payload)), true
+		s.proven, s.filled = max(s.proven, len(messages[i].Payload)), s.filled || to == s.own
 		return nil
 	})
+	l.wire.cork(false)
 	late := expired()
+	if s.back != nil || len(s.returns) > 0 {
+		connector.Fill(outcomes, errUnbound) // any of them may be the one that has come back
+	}
 	for i, outcome := range outcomes {
 		if outcome == nil || connector.IsRecordError(outcome) {
 			continue
 		}
 		if broken == nil {
-			broken = s.diagnose(outcome, late, len(messages) == 1)
+			broken = s.diagnose(outcome, late, messages)
 		}
 		outcomes[i] = broken
 	}
@@ -184,16 +194,23 @@ func (s *sink) watch(l *line) (progress func(), expired func() bool) {
 }
 
 // diagnose returns what a failure means, and gives up a connection that cannot go on.
-func (s *sink) diagnose(first error, late, alone bool) error {
-	reason := s.line.reason()
-	if reason != nil || !errors.Is(first, errNack) || len(s.returns) > 0 {
-		s.disconnect()
+func (s *sink) diagnose(first error, late bool, messages []connector.Message) error {
+	reason, alone := s.line.reason(), len(messages) == 1
+	if _, answered := errors.AsType[*failure.BrokerRefusal](first); reason != nil || !answered || s.back != nil || len(s.returns) > 0 {
+		s.renew(reason != nil)
 	}
 	switch {
 	case late:
 		return s.unavailable(&failure.Unconfirmed{Waited: s.window.Timeout})
 	case reason == nil:
 		return s.unavailable(first)
+	case reason.Code == amqp.NotFound || reason.Code == amqp.AccessRefused:
+		if !alone {
+			clear(s.exchanges)
+			s.wary = len(messages)
+		} else if err := s.refused(s.route(&messages[0]), reason); err != nil {
+			return err
+		}
 	case reason.Code != amqp.PreconditionFailed || !strings.Contains(reason.Reason, "message size"):
 	case alone:
 		return &connector.RecordError{Cause: &failure.MessageTooLarge{}}
@@ -203,9 +220,25 @@ func (s *sink) diagnose(first error, late, alone bool) error {
 	return s.unavailable(explain("the publication", reason))
 }
 
+// renew replaces a channel that the broker has closed, so that a bad record costs no connection. Otherwise it disconnects.
+func (s *sink) renew(closed bool) {
+	defer time.AfterFunc(farewell, s.line.cut).Stop()
+	if !closed || s.line.open() != nil || s.prepare(s.line) != nil {
+		s.disconnect()
+	}
+}
+
+func (s *sink) prepare(l *line) error {
+	s.returns, s.back = l.NotifyReturn(make(chan amqp.Return, s.window.Size)), nil
+	return explain("confirmations", l.Confirm(false))
+}
+
 // publishing returns a message that outlives a restart of the broker. Of a repeated header the last value counts.
 func (s *sink) publishing(message *connector.Message) (amqp.Publishing, error) {
 	publishing, size := amqp.Publishing{DeliveryMode: amqp.Persistent, Body: message.Payload}, frameOverhead
+	if to := s.route(message); max(len(to.exchange), len(to.key)) > longestName {
+		return publishing, &connector.RecordError{Cause: &failure.MessageDeclined{Reason: "its exchange or routing key has more than 255 bytes"}}
+	}
 	if len(message.Headers) > 0 {
 		publishing.Headers = make(amqp.Table, len(message.Headers))
 	}
@@ -232,13 +265,10 @@ func (s *sink) connect(ctx context.Context) (err error) {
 		return nil
 	}
 	s.disconnect()
-	s.line, err = s.dial(ctx, "nervix "+s.config.Domain+"."+s.config.Emitter, func(l *line) error {
-		return explain("confirmations", l.Confirm(false))
-	})
+	s.line, err = s.dial(ctx, "nervix "+s.config.Domain+"."+s.config.Emitter, s.prepare)
 	if err != nil {
 		return err
 	}
-	s.returns = s.line.NotifyReturn(make(chan amqp.Return, s.window.Size))
 	alarms := s.line.conn.NotifyBlocked(make(chan amqp.Blocking, 1))
 	s.watcher.Go(func() {
 		defer s.config.Notices.Warn("alarm", "")

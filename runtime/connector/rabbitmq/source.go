@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"sync/atomic"
 	"time"
 	"unicode/utf8"
@@ -26,13 +27,16 @@ type consumer struct {
 	queue  string
 	// consumed tells that the queue was there, and that no gap has told of its end.
 	consumed atomic.Bool
+	// latest has the tags of the last connection of each instance.
+	latest []*tags
 }
 
 // subscription is what a successor must agree on to take the connections over. A queue may end with its last consumer.
 type subscription struct {
-	queue     string
-	instances uint64
-	headers   bool
+	queue             string
+	instances         uint64
+	prefetch          int
+	headers, metadata bool
 }
 
 // OpenSource opens the source of FROM RABBITMQ.
@@ -45,30 +49,54 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	if err != nil {
 		return nil, err
 	}
-	c := &consumer{dialer: d, config: config, queue: plan.Queue}
+	c := &consumer{dialer: d, config: config, queue: plan.Queue, latest: make([]*tags, plan.Instances)}
 	return pushed.NewSource(config, pushed.Subscription{
 		Instances: int(plan.Instances), Keeps: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
-		Key: subscription{plan.Queue, plan.Instances, config.Headers}, Receive: c.receive,
+		Key: subscription{plan.Queue, plan.Instances, c.prefetch(), config.Headers, config.Metadata}, Receive: c.receive,
 	}), nil
 }
 
-// settled tells the receiver that one message has succeeded. It implements pushed.Acknowledger, which may be told twice, so
-// each message has its own.
-type settled chan struct{}
+func (c *consumer) prefetch() int {
+	if c.config.Delivery.Mode != revision.AckModeParallel {
+		return 1
+	}
+	return min(pushed.MostLoans(c.config.Delivery), 65535)
+}
 
-func (s settled) Acknowledge(uint64) {
+// tags are those of the deliveries of one channel. It implements pushed.Acknowledger.
+type tags struct {
+	channel   *amqp.Channel
+	delivered uint64 // belongs to the receiver
+	settled   atomic.Uint64
+	moved     chan struct{}
+}
+
+// Acknowledge skips a tag that it has seen, which would close the channel.
+func (t *tags) Acknowledge(tag uint64) {
+	if tag <= t.settled.Load() {
+		return
+	}
+	_ = t.channel.Ack(tag, true) // on a lost channel the messages come again, and the deliveries end
+	t.settled.Store(tag)
 	select {
-	case s <- struct{}{}:
+	case t.moved <- struct{}{}:
 	default:
 	}
 }
 
-// receive implements pushed.Subscription. It keeps a message until that has succeeded, and does not connect again
-// meanwhile: a quorum queue counts each delivery, and drops a message after the twentieth.
+// receive implements pushed.Subscription. It does not connect again until the messages of the last connection have
+// succeeded: a quorum queue counts each delivery, and drops a message after the twentieth.
 func (c *consumer) receive(ctx context.Context, instance int, inbox *pushed.Inbox, subscribed func()) error {
+	for t := c.latest[instance]; t != nil && t.settled.Load() < t.delivered; {
+		select {
+		case <-t.moved:
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		}
+	}
 	var deliveries <-chan amqp.Delivery
 	l, err := c.dial(ctx, fmt.Sprintf("nervix %s.%s %d", c.config.Domain, c.config.Ingestor, instance), func(l *line) (err error) {
-		if err = l.Qos(1, 0, false); err == nil {
+		if err = l.Qos(c.prefetch(), 0, false); err == nil {
 			deliveries, err = l.Consume(c.queue, "", false, false, false, false, nil)
 		}
 		if refusal, is := errors.AsType[*amqp.Error](err); is && refusal.Code == amqp.NotFound {
@@ -80,29 +108,23 @@ func (c *consumer) receive(ctx context.Context, instance int, inbox *pushed.Inbo
 		return err
 	}
 	defer l.close()
+	t := &tags{channel: l.Channel, moved: make(chan struct{}, 1)}
+	c.latest[instance] = t
 	c.consumed.Store(true)
 	subscribed()
 	for {
-		var delivery amqp.Delivery
-		var open bool
 		select {
-		case delivery, open = <-deliveries:
+		case delivery, open := <-deliveries:
+			if !open {
+				return c.ended(l)
+			}
+			t.delivered = delivery.DeliveryTag
+			l.wire.gate.Lock()
+			inbox.Put(ctx, c.message(&delivery, t))
+			l.wire.gate.Unlock()
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		}
-		if !open {
-			return c.ended(l)
-		}
-		done := make(settled, 1)
-		inbox.Put(ctx, c.message(&delivery, done))
-		select {
-		case <-done:
-		case <-ctx.Done():
-			if len(done) == 0 {
-				return context.Cause(ctx)
-			}
-		}
-		_ = delivery.Ack(false) // on a lost channel the message comes again, and the deliveries end
 	}
 }
 
@@ -121,12 +143,15 @@ func (c *consumer) missQueue() {
 	}
 }
 
-func (c *consumer) message(delivery *amqp.Delivery, done settled) pushed.Message {
+func (c *consumer) message(delivery *amqp.Delivery, t *tags) pushed.Message {
 	if _, is := delivery.Headers["x-stream-offset"]; is {
 		c.config.Notices.Warn("stream", "the queue is a stream, which keeps no position: what is published while the ingestor is away is skipped, "+
 			"and each instance gets every message")
 	}
-	message := pushed.Message{Payload: delivery.Body, From: done, Kept: true}
+	message := pushed.Message{Payload: delivery.Body, From: t, Number: delivery.DeliveryTag, Kept: true}
+	if c.config.Metadata {
+		message.Metadata = metadataOf(delivery)
+	}
 	if c.config.Headers {
 		message.Headers = []connector.Header{}
 		for _, name := range slices.Sorted(maps.Keys(delivery.Headers)) {
@@ -136,6 +161,17 @@ func (c *consumer) message(delivery *amqp.Delivery, done settled) pushed.Message
 		}
 	}
 	return message
+}
+
+// metadataOf leaves out the properties that are empty: AMQP's libraries do not tell them from missing ones.
+func metadataOf(d *amqp.Delivery) *connector.Position {
+	return &connector.Position{Partition: connector.NoPartition, Time: d.Timestamp, Properties: slices.DeleteFunc([]connector.Header{
+		{Name: "exchange", Value: d.Exchange}, {Name: "routing_key", Value: d.RoutingKey},
+		{Name: "redelivered", Value: strconv.FormatBool(d.Redelivered)}, {Name: "priority", Value: strconv.Itoa(int(d.Priority))},
+		{Name: "message_id", Value: d.MessageId}, {Name: "correlation_id", Value: d.CorrelationId}, {Name: "reply_to", Value: d.ReplyTo},
+		{Name: "type", Value: d.Type}, {Name: "content_type", Value: d.ContentType}, {Name: "content_encoding", Value: d.ContentEncoding},
+		{Name: "expiration", Value: d.Expiration}, {Name: "user_id", Value: d.UserId}, {Name: "app_id", Value: d.AppId},
+	}, func(p connector.Header) bool { return p.Value == "" })}
 }
 
 // textOf writes the typed value of a header. Lists and tables become JSON.

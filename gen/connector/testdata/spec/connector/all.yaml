@@ -21,7 +21,7 @@ sources:
   - variant: ClientSource
     name: CLIENT
     doc: Records.
-    mode: {field: Mode, offered: [ACK SEQUENTIAL]}
+    mode: {field: Mode, parallel: Parallel, offered: [ACK SEQUENTIAL]}
     quiesce: [SUSPEND]
 sinks:
   - variant: IcebergSink

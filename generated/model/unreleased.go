@@ -1,0 +1,52 @@
+// Code generated from spec/ by go generate. DO NOT EDIT.
+
+package model
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *RabbitMQSource) Unreleased() string {
+	if v.Parallel != nil {
+		return "RabbitMQSource.Parallel"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *SQSSource) Unreleased() string {
+	if v.Parallel != nil {
+		return "SQSSource.Parallel"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Ingestor) Unreleased() string {
+	if name := UnreleasedSource(v.Source); name != "" {
+		return name
+	}
+	return ""
+}
+
+// UnreleasedModel names the first thing in v that the last release cannot decode; it is empty if
+// there is none.
+func UnreleasedModel(v Model) string {
+	switch v := v.(type) {
+	case *Ingestor:
+		return v.Unreleased()
+	}
+	return ""
+}
+
+// UnreleasedSource names the first thing in v that the last release cannot decode; it is empty if
+// there is none.
+func UnreleasedSource(v Source) string {
+	switch v := v.(type) {
+	case *RabbitMQSource:
+		return v.Unreleased()
+	case *SQSSource:
+		return v.Unreleased()
+	}
+	return ""
+}
