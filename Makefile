@@ -232,6 +232,13 @@ $(BIN)/rabbitmq:
 rabbitmq: build $(BIN)/rabbitmq ## Test the connector against RabbitMQ; KILLS=30 kills each side so often
 	RABBITMQ=$(abspath $(BIN))/rabbitmq $(PART) -count=1
 
+$(BIN)/moto:
+	$(CONDA) $(abspath $@) moto=5.1 flask flask-cors
+
+sqs: build $(BIN)/moto ## Run the tests of SQS against moto
+	MOTO=$(abspath $(BIN))/moto/bin/moto_server AWS_EC2_METADATA_DISABLED=true \
+	  $(TEST) -count=1 '-run=^TestSQS$$|Conforms$$/^SQS' ./runtime/connector/connectortest ./tools/test/scenario
+
 $(BIN)/lake:
 	$(CONDA) $(abspath $@) seaweedfs=4.18 python=3.13 pyiceberg=0.11 pyarrow
 

@@ -9,6 +9,7 @@ import (
 
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/generated/model"
 )
 
 // startUpgrading returns a node whose cluster is of the former release, until the function has upgraded its members.
@@ -45,4 +46,35 @@ func TestNothingIsHandedOverBeforeTheRaise(t *testing.T) {
 	require.Empty(t, n.service.View().Cordoned)
 	upgrade()
 	n.must("s", "d", relocate)
+}
+
+func TestQueuesStayAsReleasedBeforeTheRaise(t *testing.T) {
+	n, upgrade := startUpgrading(t)
+	n.must("s", "", "CREATE DOMAIN d;")
+	n.must("s", "d", "CREATE CLIENT c TYPE RABBITMQ CONFIG {'addr' = 'amqp://127.0.0.1:1'};")
+	ingestor := func(name, mode, route string) string {
+		return "CREATE OR REPLACE INGESTOR " + name + " FROM RABBITMQ c QUEUE q " + mode + " DECODE JSON (n I64) INTO " + name + "_rows " + route + ";"
+	}
+	n.must("s", "d", ingestor("old", "", ""))
+	n.must("s", "d", "ALTER INGESTOR old SET FROM RABBITMQ c QUEUE other;")
+	later := []string{
+		ingestor("parallel", "MODE ACK PARALLEL ON QUIESCE SUSPEND", ""), ingestor("keyed", "", "SET k = metadata.routing_key"),
+		"CREATE EMITTER e FROM old_rows TO RABBITMQ c QUEUE q ENCODE JSON INVOKE write_exchange('x');",
+	}
+	for _, text := range later {
+		_, err := n.run("s", "d", text)
+		require.ErrorIs(t, err, failure.CodeReleasePending, text)
+	}
+	upgrade()
+	for _, text := range append(later, ingestor("old", "", "")) {
+		n.must("s", "d", text)
+	}
+	d, err := n.service.View().Domain("d")
+	require.NoError(t, err)
+	graph, err := d.Graph()
+	require.NoError(t, err)
+	for name, parallel := range map[string]bool{"old": false, "parallel": true, "keyed": true} {
+		m, _ := graph.Find(model.Key{Kind: model.KindIngestor, Name: name})
+		require.Equal(t, parallel, m.(*model.Ingestor).Source.(*model.RabbitMQSource).Parallel != nil, name)
+	}
 }

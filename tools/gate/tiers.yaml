@@ -161,6 +161,10 @@
   tests:
     - packages: [./runtime/connector/rabbitmq, ./runtime/connector/connectortest, ./tools/test/scenario]
       run: ^Test(WhatIsParticularToTheBroker|RabbitMQ)$|Conforms/^RABBITMQ|^TestMatrix$/^RABBITMQ
+- target: sqs
+  tier: full
+  when: [runtime/connector/sqs]
+  lane: waiting
 - target: clickhouse
   tier: full
   when: [runtime/connector/clickhouse]

@@ -2,6 +2,7 @@ package connectortest
 
 import (
 	"strings"
+	"sync"
 	"testing"
 
 	"nervix/generated/failure"
@@ -12,15 +13,21 @@ import (
 	"nervix/runtime/connector/sqs/sqstest"
 )
 
-func sqsQueue(t *testing.T) (*sqstest.Service, *servertest.Proxy, *revision.Client) {
-	service := sqstest.Start(t, "", "q")
+// moto is started by the first case, and lasts as long as the suite.
+var moto sync.Map
+
+func (f fixtures) sqsQueue(t *testing.T) (*sqstest.Service, *servertest.Proxy, *revision.Client) {
+	shared, _ := moto.LoadOrStore(f.suite, sync.OnceValue(func() sqstest.Moto { return sqstest.NewMoto(f.suite) }))
+	service := shared.(func() sqstest.Moto)().Start(t, "", "q")
 	proxy := servertest.NewProxy(t, service.Address)
-	return service, proxy, &revision.Client{Name: "c", Settings: []revision.Setting{{Key: "endpoint", Value: "http://" + proxy.Address}}}
+	return service, proxy, &revision.Client{Name: "c", Settings: []revision.Setting{
+		{Key: "endpoint", Value: "http://" + proxy.Address}, {Key: "region", Value: sqstest.Region}, {Key: "access_key_id", Value: "test"}, {Key: "secret_access_key", Value: "test"},
+	}}
 }
 
-func (fixtures) SQSSource() SourceFixture {
+func (f fixtures) SQSSource() SourceFixture {
 	return func(t *testing.T, _ string) SourcePeer {
-		service, proxy, client := sqsQueue(t)
+		service, proxy, client := f.sqsQueue(t)
 		return SourcePeer{
 			Server: proxy, Keeps: true, LastHeader: true,
 			Send: func(list []connector.Message) error {
@@ -35,9 +42,9 @@ func (fixtures) SQSSource() SourceFixture {
 	}
 }
 
-func (fixtures) SQSSink() SinkFixture {
+func (f fixtures) SQSSink() SinkFixture {
 	return func(t *testing.T, mode string) SinkPeer {
-		service, proxy, client := sqsQueue(t)
+		service, proxy, client := f.sqsQueue(t)
 		queue := map[string]string{"SINGLE": "", "BATCH": "http://" + service.Address + "/0/"}[mode] + "q" // by its name, or by its URL
 		return SinkPeer{
 			Server: proxy, LastHeader: true, Refused: messages(strings.Repeat("x", sqstest.Largest+1))[0], Refusal: failure.CodeMessageDeclined,

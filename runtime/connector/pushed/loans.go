@@ -13,7 +13,7 @@ const OpenLimit = 1<<16 - 1
 
 // Loans are the messages that an instance has fetched from a system which wants each one acknowledged by a receipt.
 // They outlast a connection, so a record that is in the graph is not admitted again when the system repeats it.
-// One goroutine lends and collects; Loans implements Acknowledger for any other.
+// One goroutine lends, and the same or another collects; Loans implements Acknowledger for any other.
 type Loans[Receipt any] struct {
 	// Settled wakes the lender when there is something to collect, or more room.
 	Settled chan struct{}
@@ -134,7 +134,7 @@ func (l *Loans[Receipt]) Collect(confirm func([]Receipt) error) error {
 	return nil
 }
 
-// Open returns the receipts that are neither collected nor void, oldest first. The list lasts until the next Lend or Collect.
+// Open returns the receipts that are neither collected nor void, oldest first. The list lasts until the next Collect.
 func (l *Loans[Receipt]) Open() []Receipt {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -68,10 +68,10 @@ func consume(t *testing.T, address, queue string, graph *connectortest.Graph) *e
 	return e
 }
 
-func emit(t *testing.T, address, queue string, timeout time.Duration) *end {
+func emit(t *testing.T, address, queue string, timeout time.Duration, exchange ...string) *end {
 	e := &end{}
 	s, err := OpenSink(t.Context(), connector.SinkConfig{
-		Emitter: "e", Client: client(address), Sink: &revision.RabbitMQSink{Queue: queue}, Notices: e.Notices(),
+		Emitter: "e", Client: client(address), Sink: &revision.RabbitMQSink{Queue: queue, Exchange: strings.Join(exchange, "")}, Notices: e.Notices(),
 		Delivery: revision.Delivery{Mode: revision.AckModeParallel, Window: 8, AckTimeout: int64(timeout)},
 	})
 	require.NoError(t, err)
@@ -90,6 +90,10 @@ func record(payload string, header ...string) connector.Message {
 		message.Headers = []connector.Header{{Name: header[0], Value: header[1]}}
 	}
 	return message
+}
+
+func routed(payload, exchange, key string) connector.Message {
+	return connector.Message{Payload: []byte(payload), Attributes: &connector.Attributes{Exchange: exchange, Topic: key, HasTopic: true}}
 }
 
 func TestWhatIsParticularToTheBroker(t *testing.T) {
@@ -172,6 +176,31 @@ func TestWhatIsParticularToTheBroker(t *testing.T) {
 			require.ErrorIs(t, outcome, failure.CodeInvalidHeader)
 		}
 		require.Equal(t, []string{"a", "b"}, q.Payloads())
+	})
+	t.Run("a route of a row that leads nowhere stops and doubles no other", func(t *testing.T) {
+		q := b.Queue(t, nil)
+		q.Bind("x", "good")
+		e := emit(t, address, q.Name, time.Second)
+		list := []connector.Message{
+			routed("a", "x", "good"), routed("b", "x", "good"), routed("b", "x", "unbound"), routed("c", "x", "good"), routed("-", "none", "good"),
+			routed("-", "", "none"), routed("-", "amq.rabbitmq.trace", "good"), routed("-", "x", strings.Repeat("k", 256)), record("d"),
+		}
+		outcomes := e.publish(list...)
+		require.Equal(t, []string{"a", "b", "c", "d"}, q.Payloads())
+		for i, outcome := range outcomes {
+			require.Equal(t, i == 2 || i == 7, connector.IsRecordError(outcome), "%d: %v", i, outcome)
+			require.Equal(t, i < 2 || i == 3 || i == 8, outcome == nil, "%d: %v", i, outcome)
+		}
+		for _, stray := range list[4:7] {
+			await(t, func() bool { return connector.IsRecordError(e.publish(stray)[0]) })
+		}
+	})
+	t.Run("a route of the emitter that leads nowhere blames no row", func(t *testing.T) {
+		q := b.Queue(t, nil)
+		e := emit(t, address, "k", time.Minute, "own")
+		require.ErrorIs(t, e.publish(routed("a", "own", "other"))[0], failure.CodeSinkUnavailable)
+		q.Bind("own", "other")
+		require.ErrorIs(t, e.publish(routed("a", "own", "k"))[0], errUnbound)
 	})
 	t.Run("a frozen connection confirms nothing", func(t *testing.T) {
 		q, proxy := b.Queue(t, nil), servertest.NewProxy(t, b.Address)

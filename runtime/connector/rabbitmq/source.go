@@ -51,7 +51,7 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	}
 	c := &consumer{dialer: d, config: config, queue: plan.Queue, latest: make([]*tags, plan.Instances)}
 	return pushed.NewSource(config, pushed.Subscription{
-		Instances: int(plan.Instances), Keeps: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
+		Instances: int(plan.Instances), Keeps: true, Throttles: config.Delivery.Mode == revision.AckModeParallel, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
 		Key: subscription{plan.Queue, plan.Instances, c.prefetch(), config.Headers, config.Metadata}, Receive: c.receive,
 	}), nil
 }
@@ -60,7 +60,7 @@ func (c *consumer) prefetch() int {
 	if c.config.Delivery.Mode != revision.AckModeParallel {
 		return 1
 	}
-	return min(pushed.MostLoans(c.config.Delivery), 65535)
+	return pushed.MostOpen(c.config)
 }
 
 // tags are those of the deliveries of one channel. It implements pushed.Acknowledger.

@@ -35,7 +35,7 @@ var (
 	errNoQueue = &failure.BrokerRefusal{Request: "the call", Reason: "there is no such queue"}
 )
 
-// queue is the way of one goroutine to one.
+// queue is the way to one. Once it is found, several goroutines may call.
 type queue struct {
 	service   *sqs.Client
 	transport remote.HTTPClient

@@ -15,6 +15,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/sqs"
 	"github.com/aws/aws-sdk-go-v2/service/sqs/types"
+	"golang.org/x/sync/errgroup"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
@@ -28,8 +29,10 @@ const (
 	poll = 2 * time.Second
 	// hidden is how long a message stays so after a receive or an extension.
 	hidden = 30 * time.Second
-	// tending is the time between two deletions while a receive is not done.
+	// tending is the longest wait of a deletion for further ones.
 	tending = time.Second
+	// mostCalls bounds the deletions or extensions under way. It serves pushed.OpenLimit messages in time at 20 ms a call.
+	mostCalls = 16
 	// farewell bounds what a receiver still does at its end.
 	farewell = poll + 3*time.Second
 )
@@ -38,6 +41,7 @@ const (
 type subscription struct {
 	queue     string
 	instances uint64
+	loans     int
 	headers   bool
 }
 
@@ -47,8 +51,13 @@ type receiver struct {
 	config *connector.SourceConfig
 	// consumed tells that the queue was there, and that no gap has told of its end. All instances share it.
 	consumed *atomic.Bool
-	loans    *pushed.Loans[*string]
-	renewed  time.Time
+	loans    *pushed.Loans[*receipt]
+}
+
+// receipt is that of one message. handle is nil once it is deleted.
+type receipt struct {
+	handle  *string
+	renewed time.Time
 }
 
 // OpenSource opens the source of FROM SQS.
@@ -63,17 +72,20 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		if err != nil {
 			return nil, err
 		}
-		receivers[i] = receiver{queue: q, config: &config, consumed: consumed, loans: pushed.NewLoans[*string](config.Delivery)}
+		q.transport.MaxIdleConnsPerHost = mostCalls + 1
+		receivers[i] = receiver{queue: q, config: &config, consumed: consumed, loans: pushed.NewLoans[*receipt](config.Delivery)}
 	}
 	return pushed.NewSource(config, pushed.Subscription{
-		Instances: len(receivers), Keeps: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second, Key: subscription{plan.Queue, plan.Instances, config.Headers},
+		Instances: len(receivers), Keeps: true, Throttles: config.Delivery.Mode == revision.AckModeParallel, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
+		Key: subscription{plan.Queue, plan.Instances, pushed.MostLoans(config.Delivery), config.Headers},
 		Receive: func(ctx context.Context, instance int, inbox *pushed.Inbox, subscribed func()) error {
 			return receivers[instance].receive(ctx, inbox, sync.OnceFunc(subscribed))
 		},
 	}), nil
 }
 
-// receive implements pushed.Subscription. The next receive follows when all messages of the last are deleted.
+// receive implements pushed.Subscription. One receive follows another, which keeps the order. The open messages are
+// tended beside them, because a FIFO group gives nothing until its last messages are deleted.
 func (r *receiver) receive(ctx context.Context, inbox *pushed.Inbox, works func()) (err error) {
 	defer r.transport.CloseIdleConnections()
 	lasting, cancel := context.WithCancel(context.WithoutCancel(ctx))
@@ -83,25 +95,61 @@ func (r *receiver) receive(ctx context.Context, inbox *pushed.Inbox, works func(
 		if err = r.find(ctx); err == nil {
 			works()
 		}
-	}
-	for err == nil && ctx.Err() == nil {
-		if len(r.loans.Open()) == 0 {
-			err = r.fetch(lasting, ctx, inbox)
-		} else {
-			r.await(ctx)
-			err = r.tend(lasting)
-		}
-		if err == nil {
+	} else if len(r.loans.Open()) > 0 {
+		if err = r.tend(lasting); err == nil {
 			works()
 		}
+	}
+	if err == nil {
+		err = r.serve(lasting, ctx, inbox, works)
 	}
 	if errors.Is(err, errNoQueue) && r.consumed.Swap(false) {
 		r.config.Notices.Gap(0, "the queue is gone; the messages that it held are missing")
 	}
 	if err == nil && r.delete(lasting) == nil {
-		_ = r.hide(lasting, 0) // the rest comes again in any case, but later
+		_ = r.hide(lasting, r.loans.Open(), 0) // the rest comes again in any case, but later
 	}
 	return cmp.Or(err, context.Cause(ctx))
+}
+
+// serve fetches and tends until a call fails, or with nil until the context ends.
+func (r *receiver) serve(lasting, ctx context.Context, inbox *pushed.Inbox, works func()) error {
+	both, ctx := errgroup.WithContext(ctx)
+	room := make(chan struct{}, 1)
+	both.Go(func() (err error) {
+		for tick := time.Tick(tending); err == nil; {
+			select {
+			case <-r.loans.Settled:
+				// Each call costs money, so deletions are gathered.
+				if open := r.loans.Unsettled(); open == 0 || len(r.loans.Open())-open >= mostEntries {
+					err = r.delete(lasting)
+				}
+			case <-tick:
+				err = r.tend(lasting)
+			case <-ctx.Done():
+				return nil
+			}
+			select {
+			case room <- struct{}{}:
+			default:
+			}
+		}
+		return err
+	})
+	both.Go(func() (err error) {
+		for err == nil && ctx.Err() == nil {
+			if r.loans.Room() <= 0 {
+				select {
+				case <-room:
+				case <-ctx.Done():
+				}
+			} else if err = r.fetch(lasting, ctx, inbox); err == nil {
+				works()
+			}
+		}
+		return err
+	})
+	return both.Wait()
 }
 
 func (r *receiver) fetch(lasting, ctx context.Context, inbox *pushed.Inbox) error {
@@ -109,7 +157,7 @@ func (r *receiver) fetch(lasting, ctx context.Context, inbox *pushed.Inbox) erro
 	if r.config.Headers {
 		input.MessageAttributeNames = []string{"All"}
 	}
-	r.renewed = time.Now()
+	asked := time.Now()
 	output, err := call(lasting, r.queue, poll, "to give messages", r.service.ReceiveMessage, input)
 	if err != nil {
 		return err
@@ -120,7 +168,7 @@ func (r *receiver) fetch(lasting, ctx context.Context, inbox *pushed.Inbox) erro
 		if r.config.Headers {
 			message.Headers = headersOf(received.MessageAttributes)
 		}
-		inbox.Put(ctx, r.loans.Lend(received.ReceiptHandle, message))
+		inbox.Put(ctx, r.loans.Lend(&receipt{received.ReceiptHandle, asked}, message))
 	}
 	return nil
 }
@@ -137,63 +185,66 @@ func headersOf(attributes map[string]types.MessageAttributeValue) []connector.He
 	return headers
 }
 
-// await returns when all messages have succeeded, or after a while. Each call costs money, so deletions are gathered.
-func (r *receiver) await(ctx context.Context) {
-	for late := time.After(tending); r.loans.Unsettled() > 0; {
-		select {
-		case <-r.loans.Settled:
-		case <-late:
-			return
-		case <-ctx.Done():
-			return
-		}
-	}
-}
-
 // tend deletes what has succeeded, and keeps the rest hidden.
 func (r *receiver) tend(ctx context.Context) error {
 	err := r.delete(ctx)
-	if now := time.Now(); now.Sub(r.renewed) >= hidden/3 {
-		failed := r.hide(ctx, hidden)
-		if failed == nil {
-			r.renewed = now
+	due := slices.DeleteFunc(slices.Clone(r.loans.Open()), func(m *receipt) bool { return time.Since(m.renewed) < hidden/3 })
+	return cmp.Or(err, r.hide(ctx, due, hidden))
+}
+
+// inBatches gives the receipts that are not deleted to calls, of which several are under way.
+func inBatches(receipts []*receipt, call func(batch []*receipt) error) error {
+	calls, failing := errgroup.WithContext(context.Background())
+	calls.SetLimit(mostCalls)
+	for batch := range slices.Chunk(slices.DeleteFunc(slices.Clone(receipts), func(m *receipt) bool { return m.handle == nil }), mostEntries) {
+		if failing.Err() == nil {
+			calls.Go(func() error { return call(batch) })
 		}
-		return cmp.Or(err, failed)
 	}
-	return err
+	return calls.Wait()
 }
 
 // delete forgets a receipt that the service calls wrong: its message has come again, or will.
 func (r *receiver) delete(ctx context.Context) error {
 	const request = "to delete messages"
-	return r.loans.Collect(func(receipts []*string) error {
-		input := &sqs.DeleteMessageBatchInput{QueueUrl: r.url}
-		for i, receipt := range receipts {
-			input.Entries = append(input.Entries, types.DeleteMessageBatchRequestEntry{Id: new(strconv.Itoa(i)), ReceiptHandle: receipt})
-		}
-		output, err := call(ctx, r.queue, 0, request, r.service.DeleteMessageBatch, input)
-		if err != nil {
-			return err
-		}
-		for _, entry := range output.Failed {
-			if code := aws.ToString(entry.Code); code != "ReceiptHandleIsInvalid" && code != "InvalidParameterValue" {
-				return refused(request, code)
+	return r.loans.Collect(func(receipts []*receipt) error {
+		return inBatches(receipts, func(batch []*receipt) error {
+			input := &sqs.DeleteMessageBatchInput{QueueUrl: r.url}
+			for i, m := range batch {
+				input.Entries = append(input.Entries, types.DeleteMessageBatchRequestEntry{Id: new(strconv.Itoa(i)), ReceiptHandle: m.handle})
 			}
-		}
-		return nil
+			output, err := call(ctx, r.queue, 0, request, r.service.DeleteMessageBatch, input)
+			if err != nil {
+				return err
+			}
+			for _, entry := range output.Failed {
+				if code := aws.ToString(entry.Code); code != "ReceiptHandleIsInvalid" && code != "InvalidParameterValue" {
+					return refused(request, code)
+				}
+			}
+			for _, m := range batch {
+				m.handle = nil
+			}
+			return nil
+		})
 	})
 }
 
-// hide sets the time after which the open messages come again. One for which that fails comes twice.
-func (r *receiver) hide(ctx context.Context, duration time.Duration) (err error) {
-	input := &sqs.ChangeMessageVisibilityBatchInput{QueueUrl: r.url}
-	for i, receipt := range r.loans.Open() {
-		input.Entries = append(input.Entries, types.ChangeMessageVisibilityBatchRequestEntry{
-			Id: new(strconv.Itoa(i)), ReceiptHandle: receipt, VisibilityTimeout: int32(duration.Seconds()),
-		})
-	}
-	if len(input.Entries) > 0 {
-		_, err = call(ctx, r.queue, 0, "to hide messages longer", r.service.ChangeMessageVisibilityBatch, input)
-	}
-	return err
+// hide sets the time after which messages come again. One for which that fails comes twice.
+func (r *receiver) hide(ctx context.Context, receipts []*receipt, duration time.Duration) error {
+	return inBatches(receipts, func(batch []*receipt) error {
+		input, now := &sqs.ChangeMessageVisibilityBatchInput{QueueUrl: r.url}, time.Now()
+		for i, m := range batch {
+			input.Entries = append(input.Entries, types.ChangeMessageVisibilityBatchRequestEntry{
+				Id: new(strconv.Itoa(i)), ReceiptHandle: m.handle, VisibilityTimeout: int32(duration.Seconds()),
+			})
+		}
+		if _, err := call(ctx, r.queue, 0, "to hide messages longer", r.service.ChangeMessageVisibilityBatch, input); err != nil {
+			return err
+		}
+		for _, m := range batch {
+			m.renewed = now
+		}
+		return nil
+	})
 }

@@ -3,6 +3,7 @@ package sqs
 import (
 	"context"
 	"errors"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -47,8 +48,8 @@ func texts(bodies ...string) (list []connector.Message) {
 	return list
 }
 
-func sizes(s *sqstest.Service) (counts []int) {
-	for _, call := range s.Calls("SendMessageBatch") {
+func sizes(s *sqstest.Service, operation string) (counts []int) {
+	for _, call := range s.Calls(operation) {
 		counts = append(counts, len(call.Entries))
 	}
 	return counts
@@ -81,7 +82,7 @@ func TestBatchesKeepToTheirLimits(t *testing.T) {
 	s, large := sqstest.Start(t, "", "q"), strings.Repeat("x", sqstest.Largest)
 	publish := publisher(t, clientOf(s), "q")
 	require.NoError(t, errors.Join(publish(texts(append(strings.Split("abcdefghijk", ""), large, large)...))...))
-	require.Equal(t, []int{10, 2, 1}, sizes(s))
+	require.Equal(t, []int{10, 2, 1}, sizes(s, "SendMessageBatch"))
 	s.Refuse(func(call *sqstest.Call, _ *sqstest.Entry) string {
 		return map[bool]string{true: "BatchRequestTooLong"}[len(call.Entries) > 1 || call.Entries[0].MessageBody == "b"]
 	})
@@ -119,7 +120,10 @@ func TestAGroupKeepsItsOrderAndARepetitionItsIdentity(t *testing.T) {
 	require.Equal(t, []string{"b:1"}, s.Bodies("q.fifo"))
 	s.Refuse(nil)
 	require.NoError(t, errors.Join(publish(list)...))
-	require.Equal(t, []string{"b:1", "a:1", "a:2", "a:2"}, s.Bodies("q.fifo"))
+	require.Equal(t, []string{"b:1", "a:1", "b:1", "a:2", "a:2"}, s.Bodies("q.fifo"))
+	held := s.Held("q.fifo")
+	require.Equal(t, held[0].MessageDeduplicationID, held[2].MessageDeduplicationID)
+	require.NotEqual(t, held[3].MessageDeduplicationID, held[4].MessageDeduplicationID)
 }
 
 func TestTheRegionFollowsFromAnEndpointOfAmazon(t *testing.T) {
@@ -160,20 +164,22 @@ func TestOpenMessagesStayHiddenAndAFailedDeletionIsRepeated(t *testing.T) {
 	require.NoError(t, err)
 	defer q.transport.CloseIdleConnections()
 	require.NoError(t, q.find(t.Context()))
-	r := receiver{queue: q, loans: pushed.NewLoans[*string](revision.Delivery{}), renewed: time.Now().Add(-hidden / 3)}
-	for _, body := range []string{"a", "b"} {
-		s.Add("q", sqstest.Entry{MessageBody: body, ReceiptHandle: body})
-		r.loans.Lend(&body, pushed.Message{})
+	r := receiver{queue: q, loans: pushed.NewLoans[*receipt](revision.Delivery{})}
+	var bodies []string
+	for n := range 50 { // 25 succeed, 15 are due, and 10 are fresh
+		bodies = append(bodies, strconv.Itoa(n))
+		s.Add("q", sqstest.Entry{MessageBody: bodies[n], ReceiptHandle: bodies[n]})
+		r.loans.Lend(&receipt{new(bodies[n]), time.Now().Add(map[bool]time.Duration{true: -hidden / 3, false: time.Hour}[n >= 25 && n < 40])}, pushed.Message{})
 	}
-	r.loans.Acknowledge(1)
-	s.Refuse(func(call *sqstest.Call, entry *sqstest.Entry) string {
-		return map[bool]string{true: "InternalError"}[entry != nil && call.Operation == "DeleteMessageBatch"]
+	r.loans.Acknowledge(25)
+	s.Refuse(func(_ *sqstest.Call, entry *sqstest.Entry) string {
+		return map[bool]string{true: "InternalError"}[entry != nil && entry.ReceiptHandle == "24"]
 	})
 	require.ErrorContains(t, r.tend(t.Context()), "InternalError")
 	s.Refuse(nil)
-	require.NoError(t, r.tend(t.Context()))
-	require.Equal(t, []string{"b"}, s.Bodies("q"))
-	extensions := s.Calls("ChangeMessageVisibilityBatch")
-	require.Len(t, extensions, 1)
-	require.Equal(t, 30, extensions[0].Entries[1].VisibilityTimeout)
+	require.NoError(t, r.delete(t.Context()))
+	require.Equal(t, bodies[25:], s.Bodies("q"))
+	require.ElementsMatch(t, []int{10, 10, 5, 5}, sizes(s, "DeleteMessageBatch"))
+	require.ElementsMatch(t, []int{10, 5}, sizes(s, "ChangeMessageVisibilityBatch"))
+	require.Equal(t, 30, s.Calls("ChangeMessageVisibilityBatch")[0].Entries[1].VisibilityTimeout)
 }

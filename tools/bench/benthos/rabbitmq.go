@@ -8,8 +8,8 @@ import (
 	"github.com/redpanda-data/benthos/v4/public/service"
 )
 
-// underWay is how many messages are delivered and not acknowledged, as with the instances of the graph.
-const underWay = 64
+// underWay is how many messages are delivered and not acknowledged, as with the defaults of Nervix.
+const underWay = 2048
 
 // The core of Benthos has no AMQP. This input and output do the least that acknowledged, persistent messages need.
 func init() {

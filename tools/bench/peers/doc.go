@@ -45,7 +45,8 @@
 // # Into Parquet
 //
 // The row parquet (parquet.go) posts the records to a server that writes objects into a folder, and gives DuckDB the same
-// records as a file. Every row of both is checked.
+// records as a file. Every row of both is checked. The row kafka-parquet reads the records from a topic with the default mode.
+// It counts from the START, so its rate includes joining the group and the wait for the last commit.
 //
 // # A model
 //
@@ -91,11 +92,10 @@
 //     tried. The topic of Kafka has 4 partitions, and nothing is compressed.
 //   - MQTT: Mosquitto 2.0.11, MQTT 3.1.1, QoS 0, one connection each way and groups of at most 5 ms. Benthos uses
 //     Eclipse Paho 1.5.2. Sender and broker limit the rate to 26,000 records a second.
-//   - RabbitMQ 4.2: durable queues, persistent messages and confirmations, with at most 64 messages in flight. Nervix has
-//     64 consumers of one message each, because its only mode is ACK SEQUENTIAL, and Benthos has one consumer. They pass
-//     7,600 and 10,200 records a second, and single runs differ by a quarter.
+//   - RabbitMQ 4.2: durable queues, persistent messages and confirmations, and one consumer with a prefetch of 2,048 on both
+//     sides. The broker limits the rate.
 //
-// The rows for MQTT and PostgreSQL run only where mosquitto, initdb and postgres are installed, and the row for RabbitMQ
+// The rows for MQTT and PostgreSQL run only where mosquitto, initdb and postgres are installed, and those for RabbitMQ
 // only with micromamba. The manual's figures are from SCALE=2.
 //
 // # Reading the figures

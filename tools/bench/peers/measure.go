@@ -121,7 +121,7 @@ func (b *bench) openBroker(r *row, d *dataset, s *setting) {
 	case byMQTT:
 		s.broker = b.startMosquitto()
 	case byRabbitMQ:
-		s.broker = b.startRabbitMQ(d, s.topicIn, s.topicOut)
+		s.broker = b.startRabbitMQ(d, s.topicIn, s.topicOut, s.broker)
 	case byKafka:
 		s.broker = b.start("broker", nil, program, "kafka", kafkaPort)
 		awaitPort(s.broker, kafkaAddress)
@@ -204,6 +204,9 @@ func feed(r *row, d *dataset, s *setting, out *sink, process *child, want int64,
 		from = usageNow(process, s.broker)
 		go publishMQTT(d, s.topicIn, ahead)
 	case byKafka, byRabbitMQ:
+		if r.out == byParquet { // the first commit may have all results
+			return usageNow(process, s.broker)
+		}
 		await := time.Now().Add(patience)
 		for out.count.Load() == 0 {
 			if !process.running() || time.Now().After(await) {

@@ -17,14 +17,16 @@ import (
 
 const byParquet way = "Parquet"
 
-var parquetRow = row{name: "parquet", in: byHTTP, out: byParquet, perPost: 1000, records: 3_000_000, expect: kept, graph: "parquet.nspl"}
+var (
+	parquetRow      = row{name: "parquet", in: byHTTP, out: byParquet, perPost: 1000, records: 3_000_000, expect: kept, graph: "parquet.nspl"}
+	kafkaParquetRow = row{name: "kafka-parquet", in: byKafka, out: byParquet, records: 2_000_000, expect: kept, graph: "kafka-parquet.nspl"}
+)
 
 var duckdbParquet = `-c "SET threads = 1; COPY (SELECT * REPLACE (upper(value) AS value) FROM ` + fmt.Sprintf(duckdbInput, "TIMESTAMP") +
 	` WHERE contains(value, 'x')) TO '$OUT' (FORMAT parquet, COMPRESSION snappy)"`
 
 // parquet measures a server that writes objects, and DuckDB, which has the same records as a file. It returns their table.
-func (b *bench) parquet(chosen *regexp.Regexp, withPeer bool) string {
-	r := &parquetRow
+func (b *bench) parquet(r *row, chosen *regexp.Regexp, withPeer bool) string {
 	if !chosen.MatchString(r.name) {
 		return ""
 	}
@@ -52,7 +54,7 @@ func (b *bench) parquet(chosen *regexp.Regexp, withPeer bool) string {
 		}
 	}
 	table := "| row | tool | CPU s per million | peak MB |\n| --- | --- | --: | --: |\n" +
-		fmt.Sprintf("| %s | Nervix, from HTTP to files in a folder | %.2f | %.0f |\n", r.name, middle(own.cpu), own.peak)
+		fmt.Sprintf("| %s | Nervix, from %s to files in a folder | %.2f | %.0f |\n", r.name, r.in, middle(own.cpu), own.peak)
 	if withPeer {
 		table += fmt.Sprintf("| | DuckDB, from a file to a file | %.2f | %.0f |\n", middle(peer.cpu), peer.peak)
 	}

@@ -25,7 +25,7 @@ type child struct {
 	err     error
 	log     string // file of what it printed
 	forks   bool   // its children do the work
-	beside  *child // is stopped behind it
+	beside  *child // is stopped behind it, and its time counts too
 }
 
 // programs are those of Nervix that are measured.
@@ -108,6 +108,9 @@ func (c *child) cpu() time.Duration {
 	if err != nil {
 		<-c.exited
 		return c.cpu()
+	}
+	if c.beside != nil {
+		return spent(text) + c.beside.cpu()
 	}
 	if c.forks {
 		return spent(text) + forked(c.command.Process.Pid)

@@ -18,8 +18,8 @@ const (
 // rabbitHome is where make installs the broker.
 func (b *bench) rabbitHome() string { return filepath.Join(b.bin, "rabbitmq") }
 
-// startRabbitMQ starts a broker with two durable queues, of which the first holds the records.
-func (b *bench) startRabbitMQ(d *dataset, in, out string) *child {
+// startRabbitMQ starts a broker with two durable queues, of which the first holds the records. A database ends with it.
+func (b *bench) startRabbitMQ(d *dataset, in, out string, database *child) *child {
 	home, folder := b.rabbitHome(), filepath.Join(b.dir, "rabbitmq")
 	check(os.RemoveAll(folder))
 	check(os.Mkdir(folder, 0o700))
@@ -33,7 +33,7 @@ func (b *bench) startRabbitMQ(d *dataset, in, out string) *child {
 		"RABBITMQ_CONFIG_FILE=" + folder + "/rabbitmq.conf", "RABBITMQ_ENABLED_PLUGINS_FILE=" + folder + "/plugins",
 		"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-start_epmd false +sbwt none", "RUNNING_UNDER_SYSTEMD=true", // the script then becomes the broker
 	}, home+"/lib/rabbitmq/sbin/rabbitmq-server")
-	broker.beside = mapper
+	broker.beside, mapper.beside = mapper, database
 	awaitPort(broker, rabbitAddress)
 
 	conn, channel := rabbitChannel()

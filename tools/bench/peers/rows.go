@@ -51,8 +51,12 @@ var rows = []row{
 		records: 1_000_000, expect: kept, graph: "mqtt.nspl", peer: "mqtt.yaml", target: 3,
 	},
 	{
-		name: "rabbitmq", work: "as w1a, durable queues, 64 messages under way", in: byRabbitMQ, out: byRabbitMQ,
-		records: 200_000, expect: kept, graph: "rabbitmq.nspl", peer: "rabbitmq.yaml", target: 1,
+		name: "rabbitmq", work: "as w1a, durable queues, default modes", in: byRabbitMQ, out: byRabbitMQ,
+		records: 400_000, expect: kept, graph: "rabbitmq.nspl", peer: "rabbitmq.yaml", target: 2,
+	},
+	{
+		name: "rabbitmq-postgres", work: "the same into a table", in: byRabbitMQ, out: byPostgres,
+		records: 400_000, expect: kept, graph: "rabbitmq-postgres.nspl", peer: "rabbitmq-postgres.yaml", target: 2,
 	},
 	{
 		name: "w2", work: "count, sum, average, min, max in windows of 1 s, 1,000 tenants", in: byFile, out: byFile,

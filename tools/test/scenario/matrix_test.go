@@ -78,7 +78,7 @@ var feeds = map[string]func(plant) feed{
 		return feed{declared: clientAt("RABBITMQ", "amqp://"+b.Address), from: "RABBITMQ source QUEUE '" + q.Name + "'", send: func(rows []string) error { return q.Send(rows...) }}
 	},
 	"SQS": func(p plant) feed {
-		q := newSQSQueues(p.t, "")
+		q := newSQSQueues(p.t, "", "")
 		return feed{
 			declared: "CREATE CLIENT source TYPE SQS CONFIG {'endpoint' = 'http://" + q.service.Address + "'};", from: "SQS source QUEUE readings",
 			send: func(rows []string) error { return q.Send("", rows...) },

@@ -2,8 +2,11 @@ package scenario
 
 import (
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
+	amqp "github.com/rabbitmq/amqp091-go"
 	"github.com/stretchr/testify/require"
 
 	"nervix/runtime/connector/rabbitmq/rabbitmqtest"
@@ -44,6 +47,22 @@ func TestRabbitMQ(t *testing.T) {
 			startPlant(t, p, "rabbitmq.nspl", slices.Concat(q.names("amqp://"), source, []string{"NO_ACK", "ACK SEQUENTIAL ACK TIMEOUT 30s"})...).holdsItsOffset(log, q.Proxy, q)
 		})
 		t.Run("two sources and two paths", func(t *testing.T) { joinsTwoSources(t, begun(t), queues(t, b.Address)) })
+		t.Run("rows choose their routes, and read their properties", func(t *testing.T) {
+			p, q := begun(t), queues(t, b.Address)
+			between := b.Queue(t, nil)
+			between.Bind("plant", "hot.*")
+			running := startPlant(t, p, "rabbitmq.md", append(q.names("amqp://"), "INTO readings;", "INTO readings INHERIT ALL SET known = coalesce(metadata.message_id, '-'), "+
+				"kind = metadata.type, rank = metadata.priority, sent = metadata.timestamp, again = metadata.redelivered;"+
+				"CREATE EMITTER routed FROM readings TO RABBITMQ broker QUEUE unused ENCODE JSON INVOKE write_exchange('plant'), write_routing_key(input.sensor);"+
+				"CREATE INGESTOR back FROM RABBITMQ broker QUEUE '"+between.Name+"' DECODE JSON (known STRING, kind STRING OPTIONAL, rank I32, sent DATETIME OPTIONAL, again BOOL) "+
+				"INTO returned INHERIT ALL SET route = concat(metadata.exchange, ' ', metadata.routing_key);", "readings WHERE celsius > 90", "returned")...)
+			require.NoError(t, q.in.Publish(
+				amqp.Publishing{Body: []byte(`{"sensor":"hot.a","celsius":1}`), MessageId: "m", Type: "t", Priority: 3, Timestamp: time.Unix(86400, 0)},
+				amqp.Publishing{Body: []byte(`{"sensor":"cold","celsius":2}`)}, amqp.Publishing{Body: []byte(`{"sensor":"hot.b","celsius":3}`)}))
+			running.holds(q.Recorded, `{"known":"m","kind":"t","rank":3,"sent":"1970-01-02T00:00:00Z","again":false,"route":"plant hot.a"}`,
+				`{"known":"-","rank":0,"again":false,"route":"plant hot.b"}`)
+			running.until(func() (any, bool) { log := p.written(); return log, strings.Contains(log, "'cold' is bound to no queue") })
+		})
 		t.Run("programs and instances", func(t *testing.T) {
 			p, q := begun(t), queues(t, b.Address)
 			reshapes(t, p, q, "", "rabbitmq.nspl", q.names("amqp://")...)

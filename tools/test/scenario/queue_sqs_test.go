@@ -20,8 +20,8 @@ type sqsQueues struct {
 	service *sqstest.Service
 }
 
-func newSQSQueues(t *testing.T, certificates string) sqsQueues {
-	service := sqstest.Start(t, certificates, "readings", "alarms", "alarms.fifo", "failed")
+func newSQSQueues(t *testing.T, moto sqstest.Moto, certificates string) sqsQueues {
+	service := moto.Start(t, certificates, "readings", "alarms", "alarms.fifo", "failed")
 	return sqsQueues{servertest.NewProxy(t, service.Address), service}
 }
 
@@ -67,23 +67,25 @@ func (p plant) losesNoAlarm(q queue, revive func()) {
 }
 
 func TestSQS(t *testing.T) {
+	moto := sqstest.NewMoto(t)
 	start := func(t *testing.T, q sqsQueues, pairs ...string) plant {
 		return startPlant(t, withSecret(t, "aws", "private"), "sqs.md", append(q.at("http://"), pairs...)...)
 	}
 	t.Run("the graph of its page", func(t *testing.T) {
 		certs, mount := secured(t)
-		p, q := withSecret(t, "aws", "private"), newSQSQueues(t, certs)
+		p, q := withSecret(t, "aws", "private"), newSQSQueues(t, moto, certs)
 		startPlant(t, p, "sqs.md", slices.Concat(mount, q.at("https://"))...).passesAndSurvives(q, "")
 		require.NotContains(t, p.written(), "private")
 	})
 	t.Run("programs and instances", func(t *testing.T) {
-		q := newSQSQueues(t, "")
-		reshapes(t, begun(t), q, "", "rabbitmq.nspl", "TYPE RABBITMQ CONFIG {'addr' = 'amqp://localhost:5672'", "TYPE SQS CONFIG {'endpoint' = 'http://"+q.Address+"'",
+		q := newSQSQueues(t, moto, "")
+		reshapes(t, begun(t), q, "", "rabbitmq.nspl", "TYPE RABBITMQ CONFIG {'addr' = 'amqp://localhost:5672'",
+			"TYPE SQS CONFIG {'endpoint' = 'http://"+q.Address+"', 'region' = 'eu-west-1', 'access_key_id' = 'test', 'secret_access_key' = 'test'",
 			"FROM RABBITMQ", "FROM SQS", "TO RABBITMQ", "TO SQS", "MODE NO_ACK", "MODE SINGLE")
 		require.Len(t, q.service.Calls("SendMessage"), 1)
 	})
 	t.Run("a stalled batch with a wrong header", func(t *testing.T) {
-		q := newSQSQueues(t, "")
+		q := newSQSQueues(t, moto, "")
 		q.service.Refuse(func(call *sqstest.Call, _ *sqstest.Entry) string {
 			return map[string]string{"SendMessageBatch": "RequestThrottled"}[call.Operation]
 		})
@@ -97,7 +99,7 @@ func TestSQS(t *testing.T) {
 	})
 	for _, group := range []string{"FROM BRANCH", "input.sensor"} {
 		t.Run("FIFO GROUP "+group, func(t *testing.T) {
-			q := newSQSQueues(t, "")
+			q := newSQSQueues(t, moto, "")
 			running := start(t, q, append([]string{"QUEUE alarms", "QUEUE alarms.fifo FIFO GROUP " + group}, bySensor...)...)
 			want := map[string][]string{}
 			for n := range 8 {
@@ -118,7 +120,7 @@ func TestSQS(t *testing.T) {
 		})
 	}
 	t.Run("kills lose nothing", func(t *testing.T) {
-		q := newSQSQueues(t, "")
+		q := newSQSQueues(t, moto, "")
 		start(t, q).losesNoAlarm(q, func() { q.service.Reveal("readings") })
 	})
 }

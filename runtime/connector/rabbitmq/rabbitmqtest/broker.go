@@ -115,6 +115,13 @@ func (q *Queue) Declare() (state amqp.Queue) {
 	return state
 }
 
+// Bind declares a topic exchange, and leads the messages with a key from it to the queue.
+func (q *Queue) Bind(exchange, key string) {
+	q.must(func(c *amqp.Channel) error {
+		return errors.Join(c.ExchangeDeclare(exchange, amqp.ExchangeTopic, true, false, false, false, nil), c.QueueBind(q.Name, key, exchange, false, nil))
+	})
+}
+
 // Delete removes the queue with its messages.
 func (q *Queue) Delete() {
 	q.must(func(c *amqp.Channel) error {

@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"encoding/json"
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"path"
@@ -53,10 +54,11 @@ type Call struct {
 // Service has the queues.
 type Service struct {
 	Address string
+	// moto has the queues, unless it is nil. queues then has what Held has taken from them.
+	moto *account
 
 	mu       sync.Mutex
 	queues   map[string][]*Entry
-	seen     map[string]bool
 	receipts int
 	calls    []Call
 	refuse   func(call *Call, entry *Entry) string
@@ -64,7 +66,7 @@ type Service struct {
 
 // Start serves some queues until the test ends; with TLS if there is a directory with tls.crt and tls.key.
 func Start(t testing.TB, certificates string, queues ...string) *Service {
-	s := &Service{queues: map[string][]*Entry{}, seen: map[string]bool{}}
+	s := &Service{queues: map[string][]*Entry{}}
 	for _, name := range queues {
 		s.queues[name] = nil
 	}
@@ -101,15 +103,22 @@ func (s *Service) Put(queue string, messages ...connector.Message) {
 
 // Add adds one message to a queue.
 func (s *Service) Add(queue string, entry Entry) {
+	if s.moto != nil {
+		s.moto.ask("SendMessage", queue, object{"MessageBody": entry.MessageBody, "MessageAttributes": entry.MessageAttributes})
+		return
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.queues[queue] = append(s.queues[queue], &entry)
 }
 
-// Held returns what a queue has, hidden or not.
+// Held returns what a queue has, hidden or not. It takes the messages of moto out of their queue.
 func (s *Service) Held(queue string) (entries []Entry) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.moto != nil {
+		s.queues[queue] = append(s.queues[queue], s.moto.take(queue)...)
+	}
 	for _, entry := range s.queues[queue] {
 		entries = append(entries, *entry)
 	}
@@ -124,7 +133,7 @@ func (s *Service) Bodies(queue string) (bodies []string) {
 	return bodies
 }
 
-// Reveal ends the time for which the messages of a queue are hidden.
+// Reveal ends the time for which the messages of a queue are hidden. That of moto runs out by itself.
 func (s *Service) Reveal(queue string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -144,11 +153,16 @@ type object = map[string]any
 
 func (s *Service) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	call := Call{Operation: strings.TrimPrefix(r.Header.Get("X-Amz-Target"), "AmazonSQS."), Authorization: r.Header.Get("Authorization")}
-	if json.NewDecoder(r.Body).Decode(&call) != nil {
+	body, err := io.ReadAll(r.Body)
+	if err != nil || json.Unmarshal(body, &call) != nil {
 		w.WriteHeader(http.StatusBadRequest)
 		return
 	}
 	answer, code := s.answer(&call)
+	if s.moto != nil && code == "" {
+		s.moto.forward(w, r, body)
+		return
+	}
 	if call.Operation == "ReceiveMessage" && code == "" && len(answer) == 0 {
 		<-time.After(20 * time.Millisecond) // a poll that is short keeps stops so
 	}
@@ -164,10 +178,10 @@ func (s *Service) answer(call *Call) (answer object, code string) {
 	defer s.mu.Unlock()
 	s.calls = append(s.calls, *call)
 	queue := path.Base(call.QueueName + call.QueueURL)
-	if _, exists := s.queues[queue]; !exists {
+	if _, exists := s.queues[queue]; !exists && s.moto == nil {
 		return nil, "QueueDoesNotExist"
 	}
-	if code = s.refusal(call, nil); code != "" {
+	if code = s.refusal(call, nil); code != "" || s.moto != nil {
 		return nil, code
 	}
 	switch call.Operation {
@@ -209,17 +223,17 @@ func (s *Service) refusal(call *Call, entry *Entry) string {
 
 func (s *Service) apply(queue, operation string, entry Entry) (answer object, code string) {
 	at := slices.IndexFunc(s.queues[queue], func(held *Entry) bool { return held.ReceiptHandle == entry.ReceiptHandle })
-	switch fifo := strings.HasSuffix(queue, ".fifo"); {
+	switch {
 	case operation != "SendMessage" && at < 0:
 		return nil, "ReceiptHandleIsInvalid"
 	case operation == "DeleteMessage":
 		s.queues[queue] = slices.Delete(s.queues[queue], at, at+1)
 	case operation == "ChangeMessageVisibility":
 		s.queues[queue][at].due = time.Now().Add(time.Duration(entry.VisibilityTimeout) * time.Second)
-	case len(entry.MessageBody) > Largest || fifo != (entry.MessageGroupID != "") || fifo != (entry.MessageDeduplicationID != ""):
+	case len(entry.MessageBody) > Largest:
 		return nil, "InvalidParameterValue"
-	case !fifo || !s.seen[entry.MessageDeduplicationID]:
-		s.queues[queue], s.seen[entry.MessageDeduplicationID] = append(s.queues[queue], &entry), true
+	default:
+		s.queues[queue] = append(s.queues[queue], &entry)
 	}
 	return object{"Id": entry.ID, "MessageId": "m", "MD5OfMessageBody": digest(entry.MessageBody)}, ""
 }

@@ -1,4 +1,4 @@
-# A message is acknowledged when its result is confirmed. At most 64 are under way.
+# A message is acknowledged when its result is confirmed.
 http: {enabled: false}
 logger: {level: ERROR}
 input:
