@@ -40,6 +40,9 @@ type track struct {
 	opened, used int64
 	words        map[wordID]*uint64
 	changed      bool
+	// grown are the words that have got bits since the last save, and shrunk tells that any has lost some.
+	grown  []wordID
+	shrunk bool
 	// word is the one that was used last, and id its name.
 	word *uint64
 	id   wordID
@@ -69,6 +72,9 @@ func (p *Positions) Add(at ack.Position) bool {
 	}
 	before := *t.word
 	*t.word, t.changed = before|bit, true
+	if last := len(t.grown) - 1; last < 0 || t.grown[last] != t.id {
+		t.grown = append(t.grown, t.id)
+	}
 	return *t.word != before
 }
 
@@ -79,6 +85,7 @@ func (p *Positions) Remove(at ack.Position) {
 	}
 	// An empty word must not stay: saved, it would empty its track.
 	if t, bit := p.locate(at); t != nil {
+		t.shrunk = true
 		if *t.word &^= bit; *t.word == 0 {
 			delete(t.words, t.id)
 			t.word = nil
@@ -136,10 +143,11 @@ func (t *track) prune() {
 			delete(t.words, id)
 		}
 	}
-	t.floor, t.word, t.changed = committed, nil, true
+	t.floor, t.word, t.changed, t.shrunk = committed, nil, true, true
 }
 
-// A changed track is saved as a row without bits, which empties it, and a row for each of its words.
+// A track is saved as a row without bits, which empties it, and a row for each of its words. One that has only grown
+// adds the words that have: a Redis stream has one for each millisecond, and a commit of files keeps them for minutes.
 // The tracks of items have a table of their own, with one more column.
 const (
 	positionsTable = "positions"
@@ -174,9 +182,9 @@ func (p *Positions) Capture(changes *nodestate.Changes, whole bool) {
 			continue
 		}
 		if t.changed = false; t.items {
-			items = t.appendRows(items)
+			items = t.appendRows(items, whole)
 		} else {
-			records = t.appendRows(records)
+			records = t.appendRows(records, whole)
 		}
 		tracks = append(tracks, int64(t.log), int64(t.path), nodestate.Flag(t.items), t.opened, t.used)
 	}
@@ -185,17 +193,24 @@ func (p *Positions) Capture(changes *nodestate.Changes, whole bool) {
 	changes.AddIntegers(itemsTable, savedItems, items)
 }
 
-func (t *track) appendRows(cells []int64) []int64 {
+func (t *track) appendRows(cells []int64, whole bool) []int64 {
 	add := func(id wordID, bits uint64) {
 		cells = append(cells, int64(t.log), int64(t.path), t.floor, id.index, int64(bits))
 		if t.items {
 			cells = append(cells, int64(id.items))
 		}
 	}
-	add(wordID{}, 0)
-	for id, word := range t.words {
-		add(id, *word)
+	if whole || t.shrunk {
+		add(wordID{}, 0)
+		for id, word := range t.words {
+			add(id, *word)
+		}
+	} else {
+		for _, id := range t.grown {
+			add(id, *t.words[id])
+		}
 	}
+	t.grown, t.shrunk = t.grown[:0], false
 	return cells
 }
 

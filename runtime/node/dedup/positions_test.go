@@ -49,6 +49,24 @@ func TestALateRowOfAFormerOwnerIsNoRewind(t *testing.T) {
 	}
 }
 
+func TestASaveHasOnlyTheWordsThatHaveGrown(t *testing.T) {
+	p, restored := &Positions{}, &Positions{}
+	for offset := range int64(100) {
+		require.True(t, isNew(p, 0, 1, offset<<20))
+		var changes nodestate.Changes
+		p.Capture(&changes, false)
+		for _, table := range changes.Named {
+			named, err := table()
+			require.NoError(t, err)
+			require.Len(t, named.Integers(0), 1)
+			restored.Restore(named)
+		}
+	}
+	for offset := range int64(100) {
+		require.False(t, isNew(restored, 0, 1, offset<<20))
+	}
+}
+
 func TestALowerOffsetOfALaterReaderIsARewind(t *testing.T) {
 	// A node of release 2 does not tell when it has opened a log.
 	for _, opened := range []int64{300, 0} {
