@@ -61,7 +61,10 @@ func TestRabbitMQ(t *testing.T) {
 				amqp.Publishing{Body: []byte(`{"sensor":"cold","celsius":2}`)}, amqp.Publishing{Body: []byte(`{"sensor":"hot.b","celsius":3}`)}))
 			running.holds(q.Recorded, `{"known":"m","kind":"t","rank":3,"sent":"1970-01-02T00:00:00Z","again":false,"route":"plant hot.a"}`,
 				`{"known":"-","rank":0,"again":false,"route":"plant hot.b"}`)
-			running.until(func() (any, bool) { log := p.written(); return log, strings.Contains(log, "'cold' is bound to no queue") })
+			running.until(func() (any, bool) {
+				log := p.written()
+				return log, strings.Contains(log, "'cold' is bound to no queue")
+			})
 		})
 		t.Run("programs and instances", func(t *testing.T) {
 			p, q := begun(t), queues(t, b.Address)
