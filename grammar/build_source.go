@@ -70,8 +70,11 @@ type sources part
 
 func (b sources) VisitKafkaSource(source nspl.IKafkaSourceContext) model.Source {
 	result := &model.KafkaSource{
-		Client: b.build.folded(join(b.path, "client"), source.ClientRef()), Topic: b.build.external(join(b.path, "topic"), source.ExternalName()),
+		Client: b.build.folded(join(b.path, "client"), source.ClientRef()), Topic: b.build.external(join(b.path, "topic"), source.ExternalName(0)),
 		Instances: b.build.instances(b.path, source.Instances()), Mode: b.build.sourceMode(join(b.path, "mode"), source.LogMode()),
+	}
+	for i, topic := range source.AllExternalName()[1:] {
+		result.Others = append(result.Others, b.build.external(list(b.path, "others", i), topic))
 	}
 	if rule := source.TombstoneRule(); rule != nil {
 		b.build.mark(join(b.path, "tombstones"), rule)

@@ -42,7 +42,8 @@ func (r renderer) VisitKafkaSource(s *model.KafkaSource) string {
 	if s.Tombstones != model.TombstonesSkip {
 		tombstones = " ON TOMBSTONE " + s.Tombstones.String()
 	}
-	return "KAFKA " + s.Client + " TOPIC " + external(s.Topic) + " OFFSET BY " + offset + instances(s.Instances) + tombstones +
+	topics := each(append([]string{s.Topic}, s.Others...), ", ", external)
+	return "KAFKA " + s.Client + " TOPIC " + topics + " OFFSET BY " + offset + instances(s.Instances) + tombstones +
 		" MODE " + model.VisitSourceMode(s.Mode, r)
 }
 

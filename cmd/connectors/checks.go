@@ -23,8 +23,8 @@ import (
 // Checks returns the checks of settings. They stand apart from the openers, so that the linker leaves those out of the client.
 func Checks() connector.Checks {
 	c := connector.NewChecks(checks{})
-	c.SourceRules = map[string]connector.Rules{kafka.Name: kafka.Rules(), mqtt.Name: mqtt.SourceRules(), nats.Name: nats.SourceRules()}
-	c.SinkRules = map[string]connector.Rules{kafka.Name: kafka.Rules(), mqtt.Name: mqtt.SinkRules(), nats.Name: nats.SinkRules()}
+	c.SourceRules = map[string]connector.Rules{kafka.Name: kafka.SourceRules(), mqtt.Name: mqtt.SourceRules(), nats.Name: nats.SourceRules()}
+	c.SinkRules = map[string]connector.Rules{kafka.Name: kafka.SinkRules(), mqtt.Name: mqtt.SinkRules(), nats.Name: nats.SinkRules()}
 	c.SinkRules[driver.Iceberg], c.SinkRules[driver.Parquet], c.SinkRules[driver.Lines] = lake.IcebergRules(), lake.ObjectRules(), lake.ObjectRules()
 	c.SinkRules[driver.MySQL], c.SinkRules[driver.MongoDB] = mysql.Rules(), mongodb.Rules()
 	c.SourceRules[driver.JetStream] = nats.StreamRules()

@@ -83,6 +83,9 @@ func (d *description) transport(use *connector.SourceUse, source model.Source) {
 		if isKafka && external.Path == "consumer_group" {
 			continue
 		}
+		if isKafka {
+			external.Name = strings.Join(append([]string{external.Name}, kafka.Others...), ", ")
+		}
 		d.line(system+" "+strings.ToLower(external.Clause), external.Name)
 	}
 	if isKafka {
@@ -98,18 +101,24 @@ func (d *description) transport(use *connector.SourceUse, source model.Source) {
 }
 
 // assignment writes which instance reads which partitions, where the domain owns the offsets.
-func (d *description) assignment(use *connector.SourceUse, source model.Source, assigned *runtime.Assignment) {
+func (d *description) assignment(use *connector.SourceUse, source model.Source, assigned map[string]*runtime.Assignment) {
 	kafka, isKafka := source.(*model.KafkaSource)
 	if !isKafka || kafka.ConsumerGroup != nil {
 		return
 	}
-	if assigned == nil {
-		assigned = &runtime.Assignment{Consumers: make([][]int32, use.Instances)}
-	}
-	d.line("kafka observed partitions", partitions(assigned.Observed))
-	d.line("kafka rebalance epoch", assigned.Epoch)
-	for i, taken := range assigned.Consumers {
-		d.line(fmt.Sprintf("kafka instance %d partitions", i), partitions(taken))
+	for _, topic := range append([]string{kafka.Topic}, kafka.Others...) {
+		of, in := assigned[topic], ""
+		if of == nil {
+			of = &runtime.Assignment{Consumers: make([][]int32, use.Instances)}
+		}
+		if len(kafka.Others) > 0 {
+			in = " in " + topic
+		}
+		d.line("kafka observed partitions"+in, partitions(of.Observed))
+		d.line("kafka rebalance epoch"+in, of.Epoch)
+		for i, taken := range of.Consumers {
+			d.line(fmt.Sprintf("kafka instance %d partitions%s", i, in), partitions(taken))
+		}
 	}
 }
 

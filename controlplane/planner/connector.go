@@ -61,7 +61,9 @@ func (l connectorLowering) WebsocketsSource(m *model.WebsocketsSource) *revision
 
 func (l connectorLowering) KafkaSource(m *model.KafkaSource) *revision.KafkaSource {
 	tombstones, _ := revision.ParseTombstones(m.Tombstones.String())
-	return &revision.KafkaSource{Client: l.client(m.Client), Topic: m.Topic, ConsumerGroup: m.ConsumerGroup, Instances: m.Instances, Tombstones: tombstones}
+	return &revision.KafkaSource{
+		Client: l.client(m.Client), Topic: m.Topic, Others: m.Others, ConsumerGroup: m.ConsumerGroup, Instances: m.Instances, Tombstones: tombstones,
+	}
 }
 
 func (l connectorLowering) KafkaSink(m *model.KafkaSink) *revision.KafkaSink {

@@ -5,6 +5,7 @@ import (
 
 	"nervix/controlplane/registry"
 	"nervix/generated/model"
+	"nervix/runtime/connector"
 	"nervix/runtime/partition"
 )
 
@@ -173,10 +174,22 @@ func EndsOffsets(before, after model.Model) bool {
 		return to == nil || to.Cursor == nil || to.Client != from.Client || to.Cursor.Parameter != from.Cursor.Parameter
 	}
 	from, to := sourceOf[model.KafkaSource](before), sourceOf[model.KafkaSource](after)
-	if from == nil || to == nil || from.Topic != to.Topic {
+	if from == nil || to == nil || !shareTopic(from, to) {
 		return from != nil && from.ConsumerGroup == nil
 	}
 	return (from.ConsumerGroup == nil) != (to.ConsumerGroup == nil)
+}
+
+// shareTopic reports whether two sources can read the same topic. Each topic that stays keeps its offsets.
+func shareTopic(a, b *model.KafkaSource) bool {
+	for _, one := range append([]string{a.Topic}, a.Others...) {
+		for _, other := range append([]string{b.Topic}, b.Others...) {
+			if connector.Selects(one, other) || connector.Selects(other, one) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func sourceOf[S any](m model.Model) (source *S) {

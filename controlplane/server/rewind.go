@@ -12,14 +12,19 @@ import (
 	"nervix/runtime/connector"
 )
 
-// rewindChunk is the number of partitions that one command to the leader has room for.
-const rewindChunk = 2048
+// The partitions, or the topics, that one command to the leader has room for.
+const (
+	rewindChunk = 2048
+	topicChunk  = 32
+)
 
 // rewind is what the log asks of the consumer group of an ingestor on this node.
 type rewind struct {
 	*Server
 	// finish lacks only the partitions.
 	finish record.FinishRewind
+	// readers are those of all that the ingestor names.
+	readers []record.GroupReader
 }
 
 // rewindOf returns nil unless a restore has left the group of an ingestor to go back.
@@ -30,7 +35,7 @@ func (s *Server) rewindOf(domain, ingestor string) connector.Rewind {
 	}
 	for _, m := range d.Schedule.Models {
 		if reader, is := state.ReaderOf(m); is && m.ModelKey() == (model.Key{Kind: model.KindIngestor, Name: ingestor}) {
-			return rewind{s, record.FinishRewind{Domain: domain, Born: d.Record.Born, Ingestor: ingestor, Node: s.settings.NodeID, Reader: reader}}
+			return rewind{s, record.FinishRewind{Domain: domain, Born: d.Record.Born, Ingestor: ingestor, Node: s.settings.NodeID, Reader: reader}, state.ReadersOf(m)}
 		}
 	}
 	return nil
@@ -43,6 +48,40 @@ func (r rewind) open() *record.Rewind {
 		return nil
 	}
 	return state.RewindOf(d.Record.Rewinds, r.finish.Reader)
+}
+
+func (r rewind) In(topic string) connector.Rewind {
+	r.finish.Reader.Topic = topic
+	return r
+}
+
+func (r rewind) Found(ctx context.Context, topics []string) error {
+	for _, r.finish.Reader = range r.readers {
+		open := r.open()
+		if open == nil || open.Topics == nil {
+			continue
+		}
+		left := slices.DeleteFunc(slices.Clone(topics), func(topic string) bool {
+			return !connector.Selects(open.Reader.Topic, topic) || slices.Contains(open.Topics, topic)
+		})
+		for last := false; !last; {
+			finish := r.finish
+			finish.Topics = left[:min(len(left), topicChunk)]
+			left = left[len(finish.Topics):]
+			finish.Of, last = uint32(len(left)), len(left) == 0
+			if err := r.submit(ctx, &finish); err != nil {
+				return err
+			}
+		}
+		if r.open() != nil {
+			return r.deposed()
+		}
+	}
+	return nil
+}
+
+func (r rewind) deposed() error {
+	return &failure.StateDeposed{State: "the offsets of ingestor '" + r.finish.Ingestor + "'"}
 }
 
 func (r rewind) Due(partition int32) bool {
@@ -77,7 +116,7 @@ func (r rewind) Finish(ctx context.Context, partitions []int32, of int) error {
 		}
 	}
 	if slices.ContainsFunc(partitions, r.Due) {
-		return &failure.StateDeposed{State: "the offsets of ingestor '" + r.finish.Ingestor + "'"}
+		return r.deposed()
 	}
 	return nil
 }

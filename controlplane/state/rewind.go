@@ -8,7 +8,7 @@ import (
 	"nervix/generated/record"
 )
 
-// ReaderOf returns the consumer group of an ingestor. It reports false for a model without one.
+// ReaderOf returns the consumer group of an ingestor in its first topic. It reports false for a model without one.
 func ReaderOf(m model.Model) (record.GroupReader, bool) {
 	if ingestor, is := m.(*model.Ingestor); is {
 		switch source := ingestor.Source.(type) {
@@ -24,6 +24,21 @@ func ReaderOf(m model.Model) (record.GroupReader, bool) {
 		}
 	}
 	return record.GroupReader{}, false
+}
+
+// ReadersOf is ReaderOf for each topic or pattern that an ingestor names.
+func ReadersOf(m model.Model) (readers []record.GroupReader) {
+	reader, is := ReaderOf(m)
+	if !is {
+		return nil
+	}
+	readers = append(readers, reader)
+	if source, is := m.(*model.Ingestor).Source.(*model.KafkaSource); is {
+		for _, reader.Topic = range source.Others {
+			readers = append(readers, reader)
+		}
+	}
+	return readers
 }
 
 // RewindOf finds the rewind of a consumer group; nil when it has none.
@@ -50,8 +65,16 @@ func (w *work) finishRewind(c *record.FinishRewind) (Answer, error) {
 		return Answer{Stale: true}, nil
 	}
 	rewind.Done = slices.Compact(slices.Sorted(slices.Values(slices.Concat(rewind.Done, c.Partitions))))
+	var found []record.Rewind
+	for _, topic := range c.Topics {
+		reader := record.GroupReader{Client: c.Reader.Client, Group: c.Reader.Group, Topic: topic}
+		if !slices.Contains(rewind.Topics, topic) && RewindOf(next.Rewinds, reader) == nil {
+			rewind.Topics, found = append(rewind.Topics, topic), append(found, record.Rewind{Reader: reader})
+		}
+	}
 	if below, _ := slices.BinarySearch(rewind.Done, int32(c.Of)); below == int(c.Of) {
 		next.Rewinds = slices.DeleteFunc(next.Rewinds, func(r record.Rewind) bool { return r.Reader == c.Reader })
 	}
+	next.Rewinds = append(next.Rewinds, found...)
 	return Answer{}, w.putDomain(next, d.Schedule.Models)
 }

@@ -10,6 +10,10 @@ func (v *Offsets) Clone() *Offsets {
 	c := *v
 	c.TopicID = append(v.TopicID[:0:0], v.TopicID...)
 	c.Partitions = append(v.Partitions[:0:0], v.Partitions...)
+	c.Others = append(v.Others[:0:0], v.Others...)
+	for i := range c.Others {
+		c.Others[i] = *v.Others[i].Clone()
+	}
 	return &c
 }
 

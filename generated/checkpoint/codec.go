@@ -11,6 +11,9 @@ func (v *Offsets) WireSize() canonical.Size {
 	if v.Cursor != "" {
 		size = canonical.Reach(size, canonical.SizeOf(0, 4))
 	}
+	if len(v.Others) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
 	return size
 }
 

@@ -18,7 +18,8 @@ func (a *Offsets) Equal(b *Offsets) bool {
 		a.Epoch == b.Epoch &&
 		a.Consumers == b.Consumers &&
 		equalCheckpointPartitionOffsetLists(a.Partitions, b.Partitions) &&
-		a.Cursor == b.Cursor
+		a.Cursor == b.Cursor &&
+		equalCheckpointOffsetsLists(a.Others, b.Others)
 }
 
 // Equal compares all fields deeply.
@@ -136,6 +137,15 @@ func (a *Bucket) Equal(b *Bucket) bool {
 
 //go:noinline
 func equalCheckpointPartitionOffsetLists(a, b []PartitionOffset) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalCheckpointOffsetsLists(a, b []Offsets) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
 		same = a[i].Equal(&b[i])

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "d33c4be96ef7b8f7e5e658b87a953b0f6dd0f017a3fc36fad573f1e4664df3bb"
+const Fingerprint = "54ee8c78643317acead38f7291ddf6b35ca790b5674873f4007f3301b3658981"
 
 var releases = [...]string{
 	"65f4ef5864b516f74a9a8fa3e17a4937ce8d3e5df27b08b923d7b67ff946c5f9",

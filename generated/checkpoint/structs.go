@@ -19,6 +19,8 @@ type Offsets struct {
 	Partitions []PartitionOffset
 	// Cursor: That of a poll. Its Topic names the client and the parameter.
 	Cursor string
+	// Others: Those of the further topics of the source.
+	Others []Offsets
 }
 
 // Sessions: What the sources of a domain on one node have left at brokers, which cannot be asked

@@ -17,6 +17,11 @@ func OffsetsToWire(e *canonical.Encoder, v *Offsets) {
 		}
 	}
 	e.Text("cursor", 3, v.Cursor)
+	if e.List("others", 4, len(v.Others), canonical.Longest(v.Others, (*Offsets).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			OffsetsToWire(e, &v.Others[i])
+		}
+	}
 }
 
 // OffsetsFromWire reads the wire form of the record.
@@ -33,6 +38,12 @@ func OffsetsFromWire(d *canonical.Decoder, v *Offsets) {
 		}
 	}
 	v.Cursor = d.Text("cursor", 3)
+	if n := d.List("others", 4); n > 0 {
+		v.Others = make([]Offsets, n)
+		for i := 0; d.Element(i); i++ {
+			OffsetsFromWire(d, &v.Others[i])
+		}
+	}
 }
 
 // SessionsToWire fills the wire form of the record.

@@ -1307,6 +1307,9 @@ func (v *GroupOffset) WireSize() canonical.Size {
 	if len(v.TopicID) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 2))
 	}
+	if v.Topic != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
 	return size
 }
 

@@ -597,7 +597,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("GroupOffset", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.GroupOffset(), canonical.SizeOf(2, 2), message.GroupOffsetToWire, message.GroupOffsetFromWire, (*message.GroupOffset).Equal, (*message.GroupOffset).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.GroupOffset(), canonical.SizeOf(2, 3), message.GroupOffsetToWire, message.GroupOffsetFromWire, (*message.GroupOffset).Equal, (*message.GroupOffset).Clone))
 	})
 	t.Run("CutQuestion", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.CutQuestion]{

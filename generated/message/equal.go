@@ -1034,7 +1034,8 @@ func (a *GroupOffset) Equal(b *GroupOffset) bool {
 	return a.Ingestor == b.Ingestor &&
 		a.Partition == b.Partition &&
 		a.Next == b.Next &&
-		bytes.Equal(a.TopicID, b.TopicID)
+		bytes.Equal(a.TopicID, b.TopicID) &&
+		a.Topic == b.Topic
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "f0c1c1db7beec31375887075330e6335b232f8a9f32bfec9d0ba01564b689e10"
+const Fingerprint = "2b259e90c9c2938b299cbbe8ffaff291259f838faa3b07b415bb0b764d766709"

@@ -1099,6 +1099,8 @@ type GroupOffset struct {
 	Next int64
 	// TopicID: Tells the topic from another one of the same name; empty when it is not known.
 	TopicID []byte
+	// Topic: Empty for the only one that the ingestor names.
+	Topic string
 }
 
 // CutQuestion: Asks for a piece of a pinned state.

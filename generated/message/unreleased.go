@@ -95,5 +95,8 @@ func (v *GroupOffset) Unreleased() string {
 	if len(v.TopicID) > 0 {
 		return "GroupOffset.TopicID"
 	}
+	if v.Topic != "" {
+		return "GroupOffset.Topic"
+	}
 	return ""
 }

@@ -1962,6 +1962,7 @@ func GroupOffsetToWire(e *canonical.Encoder, v *GroupOffset) {
 	e.Int32(0, v.Partition)
 	e.Int64(8, v.Next)
 	e.Bytes("topic_id", 1, v.TopicID)
+	e.Text("topic", 2, v.Topic)
 }
 
 // GroupOffsetFromWire reads the wire form of the record.
@@ -1970,6 +1971,7 @@ func GroupOffsetFromWire(d *canonical.Decoder, v *GroupOffset) {
 	v.Partition = d.Int32(0)
 	v.Next = d.Int64(8)
 	v.TopicID = d.Bytes("topic_id", 1)
+	v.Topic = d.Text("topic", 2)
 }
 
 // CutQuestionToWire fills the wire form of the record.

@@ -1661,6 +1661,7 @@ func (v *KafkaSource) Clone() *KafkaSource {
 		c.ConsumerGroup = &copied
 	}
 	c.Mode = CloneSourceMode(v.Mode)
+	c.Others = append(v.Others[:0:0], v.Others...)
 	return &c
 }
 

@@ -329,6 +329,9 @@ func (v *KafkaSource) WireSize() canonical.Size {
 	if v.Tombstones != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(1, 0))
 	}
+	if len(v.Others) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
 	return size
 }
 

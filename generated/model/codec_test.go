@@ -471,7 +471,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.NatsSource(), canonical.SizeOf(1, 3), model.NatsSourceToWire, model.NatsSourceFromWire, (*model.NatsSource).Equal, (*model.NatsSource).Clone))
 	})
 	t.Run("KafkaSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.KafkaSource(), canonical.SizeOf(2, 4), model.KafkaSourceToWire, model.KafkaSourceFromWire, (*model.KafkaSource).Equal, (*model.KafkaSource).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.KafkaSource(), canonical.SizeOf(2, 5), model.KafkaSourceToWire, model.KafkaSourceFromWire, (*model.KafkaSource).Equal, (*model.KafkaSource).Clone))
 	})
 	t.Run("HTTPSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.HTTPSource(), canonical.SizeOf(0, 4), model.HTTPSourceToWire, model.HTTPSourceFromWire, (*model.HTTPSource).Equal, (*model.HTTPSource).Clone))

@@ -1471,7 +1471,8 @@ func (a *KafkaSource) Equal(b *KafkaSource) bool {
 		(a.ConsumerGroup == nil) == (b.ConsumerGroup == nil) && (a.ConsumerGroup == nil || *a.ConsumerGroup == *b.ConsumerGroup) &&
 		a.Instances == b.Instances &&
 		EqualSourceMode(a.Mode, b.Mode) &&
-		a.Tombstones == b.Tombstones
+		a.Tombstones == b.Tombstones &&
+		equalTextLists(a.Others, b.Others)
 }
 
 // Equal compares all fields deeply.

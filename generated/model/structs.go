@@ -1888,7 +1888,7 @@ type NatsSource struct {
 type KafkaSource struct {
 	// Client: A KAFKA client.
 	Client string
-	// Topic: Verbatim topic.
+	// Topic: Verbatim topic, in which a star stands for any characters.
 	Topic string
 	// ConsumerGroup: Verbatim group; absent for OFFSET BY DOMAIN.
 	ConsumerGroup *string
@@ -1898,6 +1898,8 @@ type KafkaSource struct {
 	Mode SourceMode
 	// Tombstones: ON TOMBSTONE; SKIP when it is not written.
 	Tombstones Tombstones
+	// Others: The topics that follow the first.
+	Others []string
 }
 
 // HTTPSource: FROM HTTP, a poll.

@@ -4,6 +4,15 @@ package model
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *KafkaSource) Unreleased() string {
+	if len(v.Others) > 0 {
+		return "KafkaSource.Others"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *RabbitMQSource) Unreleased() string {
 	if v.Parallel != nil {
 		return "RabbitMQSource.Parallel"
@@ -43,6 +52,8 @@ func UnreleasedModel(v Model) string {
 // there is none.
 func UnreleasedSource(v Source) string {
 	switch v := v.(type) {
+	case *KafkaSource:
+		return v.Unreleased()
 	case *RabbitMQSource:
 		return v.Unreleased()
 	case *SQSSource:

@@ -3602,6 +3602,7 @@ func KafkaSourceToWire(e *canonical.Encoder, v *KafkaSource) {
 		e.Leave()
 	}
 	e.Enum("tombstones", 2, uint8(v.Tombstones), 3)
+	e.TextList("others", 4, v.Others)
 }
 
 // KafkaSourceFromWire reads the wire form of the record.
@@ -3617,6 +3618,7 @@ func KafkaSourceFromWire(d *canonical.Decoder, v *KafkaSource) {
 		d.Leave()
 	}
 	v.Tombstones = Tombstones(d.Enum("tombstones", 2, 3))
+	v.Others = d.TextList("others", 4)
 }
 
 // HTTPSourceToWire fills the wire form of the record.

@@ -1356,263 +1356,263 @@ var states = [...]State{
 	{Rule: 270, Stop: true},                                          // 541 ingestSource
 	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3841}}},           // 542 kafkaSource
 	{Rule: 271, Stop: true},                                          // 543 kafkaSource
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3858}}},           // 544 tombstoneRule
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3865}}},           // 544 tombstoneRule
 	{Rule: 272, Stop: true},                                          // 545 tombstoneRule
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3866}}},           // 546 kafkaOffset
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3873}}},           // 546 kafkaOffset
 	{Rule: 273, Stop: true},                                          // 547 kafkaOffset
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3868}}},           // 548 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3875}}},           // 548 natsSource
 	{Rule: 274, Stop: true},                                          // 549 natsSource
-	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 3882}}},           // 550 endpointSource
+	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 3889}}},           // 550 endpointSource
 	{Rule: 275, Stop: true},                                          // 551 endpointSource
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3888}}},           // 552 pathSource
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3895}}},           // 552 pathSource
 	{Rule: 276, Stop: true},                                          // 553 pathSource
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3909}}},           // 554 endpointMode
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3916}}},           // 554 endpointMode
 	{Rule: 277, Stop: true},                                          // 555 endpointMode
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3911}}},           // 556 httpSource
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3918}}},           // 556 httpSource
 	{Rule: 278, Stop: true},                                          // 557 httpSource
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3921}}},           // 558 nextPage
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3928}}},           // 558 nextPage
 	{Rule: 279, Stop: true},                                          // 559 nextPage
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3932}}},           // 560 pollCursor
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3939}}},           // 560 pollCursor
 	{Rule: 280, Stop: true},                                          // 561 pollCursor
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3938}}},           // 562 prometheusSource
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3945}}},           // 562 prometheusSource
 	{Rule: 281, Stop: true},                                          // 563 prometheusSource
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3945}}},           // 564 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3952}}},           // 564 pulsarSource
 	{Rule: 282, Stop: true},                                          // 565 pulsarSource
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3958}}},           // 566 rabbitmqSource
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3965}}},           // 566 rabbitmqSource
 	{Rule: 283, Stop: true},                                          // 567 rabbitmqSource
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3969}}},           // 568 sqsSource
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3976}}},           // 568 sqsSource
 	{Rule: 284, Stop: true},                                          // 569 sqsSource
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3980}}},           // 570 redisSource
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3987}}},           // 570 redisSource
 	{Rule: 285, Stop: true},                                          // 571 redisSource
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3989}}},           // 572 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3996}}},           // 572 jetStreamSource
 	{Rule: 286, Stop: true},                                          // 573 jetStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 4007}}},           // 574 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 4014}}},           // 574 redisStreamSource
 	{Rule: 287, Stop: true},                                          // 575 redisStreamSource
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 4024}}},           // 576 payloadField
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 4031}}},           // 576 payloadField
 	{Rule: 288, Stop: true},                                          // 577 payloadField
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4027}}},           // 578 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4034}}},           // 578 mqttSource
 	{Rule: 289, Stop: true},                                          // 579 mqttSource
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 4056}}},           // 580 zeromqSource
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 4063}}},           // 580 zeromqSource
 	{Rule: 290, Stop: true},                                          // 581 zeromqSource
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 4062}}},           // 582 websocketsSource
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 4069}}},           // 582 websocketsSource
 	{Rule: 291, Stop: true},                                          // 583 websocketsSource
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 4068}}},           // 584 syslogSource
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 4075}}},           // 584 syslogSource
 	{Rule: 292, Stop: true},                                          // 585 syslogSource
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 4074}}},           // 586 clientSource
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 4081}}},           // 586 clientSource
 	{Rule: 293, Stop: true},                                          // 587 clientSource
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 4084}}},           // 588 requiredUsers
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 4091}}},           // 588 requiredUsers
 	{Rule: 294, Stop: true},                                          // 589 requiredUsers
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 4094}}},           // 590 instances
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 4101}}},           // 590 instances
 	{Rule: 295, Stop: true},                                          // 591 instances
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 4100}}},           // 592 logMode
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 4107}}},           // 592 logMode
 	{Rule: 296, Stop: true},                                          // 593 logMode
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4104}}},           // 594 queueMode
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4111}}},           // 594 queueMode
 	{Rule: 297, Stop: true},                                          // 595 queueMode
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4110}}},           // 596 mqttMode
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4117}}},           // 596 mqttMode
 	{Rule: 298, Stop: true},                                          // 597 mqttMode
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4112}}},           // 598 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4119}}},           // 598 ackParallel
 	{Rule: 299, Stop: true},                                          // 599 ackParallel
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4125}}},           // 600 batchTimeout
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4132}}},           // 600 batchTimeout
 	{Rule: 300, Stop: true},                                          // 601 batchTimeout
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4129}}},           // 602 ackSequential
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4136}}},           // 602 ackSequential
 	{Rule: 301, Stop: true},                                          // 603 ackSequential
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 4137}}},           // 604 noAckParallel
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 4144}}},           // 604 noAckParallel
 	{Rule: 302, Stop: true},                                          // 605 noAckParallel
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 4141}}},           // 606 noAckSequential
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 4148}}},           // 606 noAckSequential
 	{Rule: 303, Stop: true},                                          // 607 noAckSequential
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 4148}}},           // 608 noAck
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 4155}}},           // 608 noAck
 	{Rule: 304, Stop: true},                                          // 609 noAck
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 4150}}},           // 610 quiesce
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 4157}}},           // 610 quiesce
 	{Rule: 305, Stop: true},                                          // 611 quiesce
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 4170}}},           // 612 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 4177}}},           // 612 quiesceMode
 	{Rule: 306, Stop: true},                                          // 613 quiesceMode
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 4191}}},           // 614 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 4198}}},           // 614 ingestorEntity
 	{Rule: 307, Stop: true},                                          // 615 ingestorEntity
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4194}}},           // 616 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4201}}},           // 616 alterIngestor
 	{Rule: 308, Stop: true},                                          // 617 alterIngestor
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4244}}},           // 618 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4251}}},           // 618 ingestorOperation
 	{Rule: 309, Stop: true},                                          // 619 ingestorOperation
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4246}}},           // 620 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4253}}},           // 620 createEmitter
 	{Rule: 310, Stop: true},                                          // 621 createEmitter
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 4270}}},           // 622 perPartition
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 4277}}},           // 622 perPartition
 	{Rule: 311, Stop: true},                                          // 623 perPartition
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4300}}},           // 624 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4307}}},           // 624 emitTarget
 	{Rule: 312, Stop: true},                                          // 625 emitTarget
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4302}}},           // 626 emitEncoding
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4309}}},           // 626 emitEncoding
 	{Rule: 313, Stop: true},                                          // 627 emitEncoding
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 4324}}},           // 628 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 4331}}},           // 628 codecSink
 	{Rule: 314, Stop: true},                                          // 629 codecSink
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 4326}}},           // 630 kafkaSink
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 4333}}},           // 630 kafkaSink
 	{Rule: 315, Stop: true},                                          // 631 kafkaSink
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 4334}}},           // 632 natsSink
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 4341}}},           // 632 natsSink
 	{Rule: 316, Stop: true},                                          // 633 natsSink
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4341}}},           // 634 pulsarSink
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4348}}},           // 634 pulsarSink
 	{Rule: 317, Stop: true},                                          // 635 pulsarSink
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 4349}}},           // 636 rabbitmqSink
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 4356}}},           // 636 rabbitmqSink
 	{Rule: 318, Stop: true},                                          // 637 rabbitmqSink
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 4357}}},           // 638 redisSink
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 4364}}},           // 638 redisSink
 	{Rule: 319, Stop: true},                                          // 639 redisSink
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4366}}},           // 640 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4373}}},           // 640 redisStreamSink
 	{Rule: 320, Stop: true},                                          // 641 redisStreamSink
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 4383}}},           // 642 mqttSink
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 4390}}},           // 642 mqttSink
 	{Rule: 321, Stop: true},                                          // 643 mqttSink
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4391}}},           // 644 zeromqSink
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4398}}},           // 644 zeromqSink
 	{Rule: 322, Stop: true},                                          // 645 zeromqSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4397}}},           // 646 sqsSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4404}}},           // 646 sqsSink
 	{Rule: 323, Stop: true},                                          // 647 sqsSink
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4407}}},           // 648 fifoGroup
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4414}}},           // 648 fifoGroup
 	{Rule: 324, Stop: true},                                          // 649 fifoGroup
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4414}}},           // 650 sqsSinkMode
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4421}}},           // 650 sqsSinkMode
 	{Rule: 325, Stop: true},                                          // 651 sqsSinkMode
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4431}}},           // 652 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4438}}},           // 652 sqsQueue
 	{Rule: 326, Stop: true},                                          // 653 sqsQueue
-	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 4433}}},           // 654 sentrySink
+	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 4440}}},           // 654 sentrySink
 	{Rule: 327, Stop: true},                                          // 655 sentrySink
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4439}}},           // 656 syslogSink
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4446}}},           // 656 syslogSink
 	{Rule: 328, Stop: true},                                          // 657 syslogSink
-	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 4445}}},           // 658 noAckMode
+	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 4452}}},           // 658 noAckMode
 	{Rule: 329, Stop: true},                                          // 659 noAckMode
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4449}}},           // 660 ackMode
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4456}}},           // 660 ackMode
 	{Rule: 330, Stop: true},                                          // 661 ackMode
-	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 4461}}},           // 662 brokerMode
+	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 4468}}},           // 662 brokerMode
 	{Rule: 331, Stop: true},                                          // 663 brokerMode
-	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 4463}}},           // 664 mqttSinkMode
+	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 4470}}},           // 664 mqttSinkMode
 	{Rule: 332, Stop: true},                                          // 665 mqttSinkMode
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4472}}},           // 666 natsSinkMode
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4479}}},           // 666 natsSinkMode
 	{Rule: 333, Stop: true},                                          // 667 natsSinkMode
-	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 4480}}},           // 668 rowSink
+	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 4487}}},           // 668 rowSink
 	{Rule: 334, Stop: true},                                          // 669 rowSink
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4482}}},           // 670 clickhouseSink
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4489}}},           // 670 clickhouseSink
 	{Rule: 335, Stop: true},                                          // 671 clickhouseSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4494}}},           // 672 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4501}}},           // 672 postgresSink
 	{Rule: 336, Stop: true},                                          // 673 postgresSink
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4514}}},           // 674 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4521}}},           // 674 mysqlSink
 	{Rule: 337, Stop: true},                                          // 675 mysqlSink
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4531}}},           // 676 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4538}}},           // 676 mongodbSink
 	{Rule: 338, Stop: true},                                          // 677 mongodbSink
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4550}}},           // 678 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4557}}},           // 678 icebergSink
 	{Rule: 339, Stop: true},                                          // 679 icebergSink
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4565}}},           // 680 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4572}}},           // 680 conflictAction
 	{Rule: 340, Stop: true},                                          // 681 conflictAction
-	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 4578}}},           // 682 conflictDelete
+	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 4585}}},           // 682 conflictDelete
 	{Rule: 341, Stop: true},                                          // 683 conflictDelete
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4583}}},           // 684 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4590}}},           // 684 parquetSink
 	{Rule: 342, Stop: true},                                          // 685 parquetSink
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4596}}},           // 686 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4603}}},           // 686 linesSink
 	{Rule: 343, Stop: true},                                          // 687 linesSink
-	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 4609}}},           // 688 objectPlace
+	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 4616}}},           // 688 objectPlace
 	{Rule: 344, Stop: true},                                          // 689 objectPlace
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4615}}},           // 690 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4622}}},           // 690 partitionBy
 	{Rule: 345, Stop: true},                                          // 691 partitionBy
-	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 4631}}},           // 692 compression
+	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 4638}}},           // 692 compression
 	{Rule: 346, Stop: true},                                          // 693 compression
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4634}}},           // 694 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4641}}},           // 694 valuesMap
 	{Rule: 347, Stop: true},                                          // 695 valuesMap
-	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 4649}}},           // 696 valueItem
+	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 4656}}},           // 696 valueItem
 	{Rule: 348, Stop: true},                                          // 697 valueItem
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4653}}},           // 698 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4660}}},           // 698 conflictTarget
 	{Rule: 349, Stop: true},                                          // 699 conflictTarget
-	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 4667}}},           // 700 maxBatch
+	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 4674}}},           // 700 maxBatch
 	{Rule: 350, Stop: true},                                          // 701 maxBatch
-	{Rule: 351, Edges: []Edge{{Kind: Step, Target: 4672}}},           // 702 commitPolicy
+	{Rule: 351, Edges: []Edge{{Kind: Step, Target: 4679}}},           // 702 commitPolicy
 	{Rule: 351, Stop: true},                                          // 703 commitPolicy
-	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 4679}}},           // 704 httpSink
+	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 4686}}},           // 704 httpSink
 	{Rule: 352, Stop: true},                                          // 705 httpSink
-	{Rule: 353, Edges: []Edge{{Kind: Step, Target: 4690}}},           // 706 method
+	{Rule: 353, Edges: []Edge{{Kind: Step, Target: 4697}}},           // 706 method
 	{Rule: 353, Stop: true},                                          // 707 method
-	{Rule: 354, Edges: []Edge{{Kind: Step, Target: 4693}}},           // 708 requestMode
+	{Rule: 354, Edges: []Edge{{Kind: Step, Target: 4700}}},           // 708 requestMode
 	{Rule: 354, Stop: true},                                          // 709 requestMode
-	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 4697}}},           // 710 clientSink
+	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 4704}}},           // 710 clientSink
 	{Rule: 355, Stop: true},                                          // 711 clientSink
-	{Rule: 356, Edges: []Edge{{Kind: Step, Target: 4707}}},           // 712 clientBatch
+	{Rule: 356, Edges: []Edge{{Kind: Step, Target: 4714}}},           // 712 clientBatch
 	{Rule: 356, Stop: true},                                          // 713 clientBatch
-	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4715}}},           // 714 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4722}}},           // 714 alterEmitter
 	{Rule: 357, Stop: true},                                          // 715 alterEmitter
-	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4757}}},           // 716 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4764}}},           // 716 emitterOperation
 	{Rule: 358, Stop: true},                                          // 717 emitterOperation
-	{Rule: 359, Edges: []Edge{{Kind: Step, Target: 4764}}},           // 718 anySinkMode
+	{Rule: 359, Edges: []Edge{{Kind: Step, Target: 4771}}},           // 718 anySinkMode
 	{Rule: 359, Stop: true},                                          // 719 anySinkMode
-	{Rule: 360, Edges: []Edge{{Kind: Step, Target: 4766}}},           // 720 word
+	{Rule: 360, Edges: []Edge{{Kind: Step, Target: 4773}}},           // 720 word
 	{Rule: 360, Stop: true},                                          // 721 word
-	{Rule: 361, Edges: []Edge{{Kind: Step, Target: 4768}}},           // 722 name
+	{Rule: 361, Edges: []Edge{{Kind: Step, Target: 4775}}},           // 722 name
 	{Rule: 361, Stop: true},                                          // 723 name
-	{Rule: 362, Edges: []Edge{{Kind: Step, Target: 4770}}},           // 724 relayName
+	{Rule: 362, Edges: []Edge{{Kind: Step, Target: 4777}}},           // 724 relayName
 	{Rule: 362, Stop: true},                                          // 725 relayName
-	{Rule: 363, Edges: []Edge{{Kind: Step, Target: 4772}}},           // 726 ident
+	{Rule: 363, Edges: []Edge{{Kind: Step, Target: 4779}}},           // 726 ident
 	{Rule: 363, Stop: true},                                          // 727 ident
-	{Rule: 364, Edges: []Edge{{Kind: Step, Target: 4774}}},           // 728 instantWord
+	{Rule: 364, Edges: []Edge{{Kind: Step, Target: 4781}}},           // 728 instantWord
 	{Rule: 364, Stop: true},                                          // 729 instantWord
-	{Rule: 365, Edges: []Edge{{Kind: Step, Target: 4776}}},           // 730 freshName
+	{Rule: 365, Edges: []Edge{{Kind: Step, Target: 4783}}},           // 730 freshName
 	{Rule: 365, Stop: true},                                          // 731 freshName
-	{Rule: 366, Edges: []Edge{{Kind: Step, Target: 4778}}},           // 732 freshRelay
+	{Rule: 366, Edges: []Edge{{Kind: Step, Target: 4785}}},           // 732 freshRelay
 	{Rule: 366, Stop: true},                                          // 733 freshRelay
-	{Rule: 367, Edges: []Edge{{Kind: Step, Target: 4780}}},           // 734 freshField
+	{Rule: 367, Edges: []Edge{{Kind: Step, Target: 4787}}},           // 734 freshField
 	{Rule: 367, Stop: true},                                          // 735 freshField
-	{Rule: 368, Edges: []Edge{{Kind: Step, Target: 4782}}},           // 736 field
+	{Rule: 368, Edges: []Edge{{Kind: Step, Target: 4789}}},           // 736 field
 	{Rule: 368, Stop: true},                                          // 737 field
-	{Rule: 369, Edges: []Edge{{Kind: Step, Target: 4784}}},           // 738 schemaRef
+	{Rule: 369, Edges: []Edge{{Kind: Step, Target: 4791}}},           // 738 schemaRef
 	{Rule: 369, Stop: true},                                          // 739 schemaRef
-	{Rule: 370, Edges: []Edge{{Kind: Step, Target: 4786}}},           // 740 jsonWireSchemaRef
+	{Rule: 370, Edges: []Edge{{Kind: Step, Target: 4793}}},           // 740 jsonWireSchemaRef
 	{Rule: 370, Stop: true},                                          // 741 jsonWireSchemaRef
-	{Rule: 371, Edges: []Edge{{Kind: Step, Target: 4788}}},           // 742 cborWireSchemaRef
+	{Rule: 371, Edges: []Edge{{Kind: Step, Target: 4795}}},           // 742 cborWireSchemaRef
 	{Rule: 371, Stop: true},                                          // 743 cborWireSchemaRef
-	{Rule: 372, Edges: []Edge{{Kind: Step, Target: 4790}}},           // 744 avroWireSchemaRef
+	{Rule: 372, Edges: []Edge{{Kind: Step, Target: 4797}}},           // 744 avroWireSchemaRef
 	{Rule: 372, Stop: true},                                          // 745 avroWireSchemaRef
-	{Rule: 373, Edges: []Edge{{Kind: Step, Target: 4792}}},           // 746 codecRef
+	{Rule: 373, Edges: []Edge{{Kind: Step, Target: 4799}}},           // 746 codecRef
 	{Rule: 373, Stop: true},                                          // 747 codecRef
-	{Rule: 374, Edges: []Edge{{Kind: Step, Target: 4794}}},           // 748 resourceRef
+	{Rule: 374, Edges: []Edge{{Kind: Step, Target: 4801}}},           // 748 resourceRef
 	{Rule: 374, Stop: true},                                          // 749 resourceRef
-	{Rule: 375, Edges: []Edge{{Kind: Step, Target: 4796}}},           // 750 clientRef
+	{Rule: 375, Edges: []Edge{{Kind: Step, Target: 4803}}},           // 750 clientRef
 	{Rule: 375, Stop: true},                                          // 751 clientRef
-	{Rule: 376, Edges: []Edge{{Kind: Step, Target: 4798}}},           // 752 vhostRef
+	{Rule: 376, Edges: []Edge{{Kind: Step, Target: 4805}}},           // 752 vhostRef
 	{Rule: 376, Stop: true},                                          // 753 vhostRef
-	{Rule: 377, Edges: []Edge{{Kind: Step, Target: 4800}}},           // 754 endpointRef
+	{Rule: 377, Edges: []Edge{{Kind: Step, Target: 4807}}},           // 754 endpointRef
 	{Rule: 377, Stop: true},                                          // 755 endpointRef
-	{Rule: 378, Edges: []Edge{{Kind: Step, Target: 4802}}},           // 756 signalingRef
+	{Rule: 378, Edges: []Edge{{Kind: Step, Target: 4809}}},           // 756 signalingRef
 	{Rule: 378, Stop: true},                                          // 757 signalingRef
-	{Rule: 379, Edges: []Edge{{Kind: Step, Target: 4804}}},           // 758 branchRef
+	{Rule: 379, Edges: []Edge{{Kind: Step, Target: 4811}}},           // 758 branchRef
 	{Rule: 379, Stop: true},                                          // 759 branchRef
-	{Rule: 380, Edges: []Edge{{Kind: Step, Target: 4806}}},           // 760 relayRef
+	{Rule: 380, Edges: []Edge{{Kind: Step, Target: 4813}}},           // 760 relayRef
 	{Rule: 380, Stop: true},                                          // 761 relayRef
-	{Rule: 381, Edges: []Edge{{Kind: Step, Target: 4808}}},           // 762 ingestorRef
+	{Rule: 381, Edges: []Edge{{Kind: Step, Target: 4815}}},           // 762 ingestorRef
 	{Rule: 381, Stop: true},                                          // 763 ingestorRef
-	{Rule: 382, Edges: []Edge{{Kind: Step, Target: 4810}}},           // 764 reingestorRef
+	{Rule: 382, Edges: []Edge{{Kind: Step, Target: 4817}}},           // 764 reingestorRef
 	{Rule: 382, Stop: true},                                          // 765 reingestorRef
-	{Rule: 383, Edges: []Edge{{Kind: Step, Target: 4812}}},           // 766 junctionRef
+	{Rule: 383, Edges: []Edge{{Kind: Step, Target: 4819}}},           // 766 junctionRef
 	{Rule: 383, Stop: true},                                          // 767 junctionRef
-	{Rule: 384, Edges: []Edge{{Kind: Step, Target: 4814}}},           // 768 deduplicatorRef
+	{Rule: 384, Edges: []Edge{{Kind: Step, Target: 4821}}},           // 768 deduplicatorRef
 	{Rule: 384, Stop: true},                                          // 769 deduplicatorRef
-	{Rule: 385, Edges: []Edge{{Kind: Step, Target: 4816}}},           // 770 reordererRef
+	{Rule: 385, Edges: []Edge{{Kind: Step, Target: 4823}}},           // 770 reordererRef
 	{Rule: 385, Stop: true},                                          // 771 reordererRef
-	{Rule: 386, Edges: []Edge{{Kind: Step, Target: 4818}}},           // 772 windowRef
+	{Rule: 386, Edges: []Edge{{Kind: Step, Target: 4825}}},           // 772 windowRef
 	{Rule: 386, Stop: true},                                          // 773 windowRef
-	{Rule: 387, Edges: []Edge{{Kind: Step, Target: 4820}}},           // 774 correlatorRef
+	{Rule: 387, Edges: []Edge{{Kind: Step, Target: 4827}}},           // 774 correlatorRef
 	{Rule: 387, Stop: true},                                          // 775 correlatorRef
-	{Rule: 388, Edges: []Edge{{Kind: Step, Target: 4822}}},           // 776 inferencerRef
+	{Rule: 388, Edges: []Edge{{Kind: Step, Target: 4829}}},           // 776 inferencerRef
 	{Rule: 388, Stop: true},                                          // 777 inferencerRef
-	{Rule: 389, Edges: []Edge{{Kind: Step, Target: 4824}}},           // 778 wasmRef
+	{Rule: 389, Edges: []Edge{{Kind: Step, Target: 4831}}},           // 778 wasmRef
 	{Rule: 389, Stop: true},                                          // 779 wasmRef
-	{Rule: 390, Edges: []Edge{{Kind: Step, Target: 4826}}},           // 780 generatorRef
+	{Rule: 390, Edges: []Edge{{Kind: Step, Target: 4833}}},           // 780 generatorRef
 	{Rule: 390, Stop: true},                                          // 781 generatorRef
-	{Rule: 391, Edges: []Edge{{Kind: Step, Target: 4828}}},           // 782 emitterRef
+	{Rule: 391, Edges: []Edge{{Kind: Step, Target: 4835}}},           // 782 emitterRef
 	{Rule: 391, Stop: true},                                          // 783 emitterRef
-	{Rule: 392, Edges: []Edge{{Kind: Step, Target: 4830}}},           // 784 placementRef
+	{Rule: 392, Edges: []Edge{{Kind: Step, Target: 4837}}},           // 784 placementRef
 	{Rule: 392, Stop: true},                                          // 785 placementRef
-	{Rule: 393, Edges: []Edge{{Kind: Step, Target: 4832}}},           // 786 hashMapRef
+	{Rule: 393, Edges: []Edge{{Kind: Step, Target: 4839}}},           // 786 hashMapRef
 	{Rule: 393, Stop: true},                                          // 787 hashMapRef
-	{Rule: 394, Edges: []Edge{{Kind: Step, Target: 4834}}},           // 788 udfRef
+	{Rule: 394, Edges: []Edge{{Kind: Step, Target: 4841}}},           // 788 udfRef
 	{Rule: 394, Stop: true},                                          // 789 udfRef
-	{Rule: 395, Edges: []Edge{{Kind: Step, Target: 4836}}},           // 790 nodeMember
+	{Rule: 395, Edges: []Edge{{Kind: Step, Target: 4843}}},           // 790 nodeMember
 	{Rule: 395, Stop: true},                                          // 791 nodeMember
-	{Rule: 396, Edges: []Edge{{Kind: Step, Target: 4838}}},           // 792 domainRef
+	{Rule: 396, Edges: []Edge{{Kind: Step, Target: 4845}}},           // 792 domainRef
 	{Rule: 396, Stop: true},                                          // 793 domainRef
-	{Rule: 397, Edges: []Edge{{Kind: Step, Target: 4840}}},           // 794 userRef
+	{Rule: 397, Edges: []Edge{{Kind: Step, Target: 4847}}},           // 794 userRef
 	{Rule: 397, Stop: true},                                          // 795 userRef
-	{Rule: 398, Edges: []Edge{{Kind: Step, Target: 4842}}},           // 796 tokenRef
+	{Rule: 398, Edges: []Edge{{Kind: Step, Target: 4849}}},           // 796 tokenRef
 	{Rule: 398, Stop: true},                                          // 797 tokenRef
-	{Rule: 399, Edges: []Edge{{Kind: Step, Target: 4844}}},           // 798 subscriptionRef
+	{Rule: 399, Edges: []Edge{{Kind: Step, Target: 4851}}},           // 798 subscriptionRef
 	{Rule: 399, Stop: true},                                          // 799 subscriptionRef
-	{Rule: 400, Edges: []Edge{{Kind: Step, Target: 4846}}},           // 800 nodeRef
+	{Rule: 400, Edges: []Edge{{Kind: Step, Target: 4853}}},           // 800 nodeRef
 	{Rule: 400, Stop: true},                                          // 801 nodeRef
 	{Rule: 0, Edges: []Edge{{Kind: Call, Target: 803, Callee: 2}}},   // 802 statementText
 	{Rule: 0, Edges: []Edge{{Kind: Accept, Target: 804, Set: 0}}},    // 803 statementText
@@ -4656,1009 +4656,1016 @@ var states = [...]State{
 	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3842, Set: 141}}},                                                                         // 3841 kafkaSource
 	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3843, Callee: 375}}},                                                                        // 3842 kafkaSource
 	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3844, Set: 334}}},                                                                         // 3843 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3845, Callee: 168}}},                                                                        // 3844 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3846, Set: 304}}},                                                                         // 3845 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3847, Set: 139}}},                                                                         // 3846 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3849, Callee: 273}}},                                                                        // 3847 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3850, Callee: 295}}},                                                                        // 3848 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3848}, {Kind: Step, Target: 3850}}},                                                         // 3849 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3849, Callee: 168}}},                                                                        // 3844 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3846, Set: 42}}},                                                                          // 3845 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3848, Callee: 168}}},                                                                        // 3846 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3845}}},                                                                                     // 3847 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3851}}},                                                                                     // 3848 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3847}, {Kind: Step, Target: 3850}}},                                                         // 3849 kafkaSource
 	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3852}}},                                                                                     // 3850 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3853, Callee: 272}}},                                                                        // 3851 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3851}, {Kind: Step, Target: 3853}}},                                                         // 3852 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3856}}},                                                                                     // 3853 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3855, Set: 61}}},                                                                          // 3854 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3857, Callee: 296}}},                                                                        // 3855 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3854}, {Kind: Step, Target: 3857}}},                                                         // 3856 kafkaSource
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 543}}},                                                                                      // 3857 kafkaSource
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3859, Set: 33}}},                                                                          // 3858 tombstoneRule
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3860, Set: 335}}},                                                                         // 3859 tombstoneRule
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3861, Set: 336}}},                                                                         // 3860 tombstoneRule
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 545}}},                                                                                      // 3861 tombstoneRule
-	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3863, Set: 337}}},                                                                         // 3862 kafkaOffset
-	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3864, Set: 306}}},                                                                         // 3863 kafkaOffset
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3867, Callee: 168}}},                                                                        // 3864 kafkaOffset
-	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3867, Set: 4}}},                                                                           // 3865 kafkaOffset
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3862}, {Kind: Step, Target: 3865}}},                                                         // 3866 kafkaOffset
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 547}}},                                                                                      // 3867 kafkaOffset
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3869, Set: 142}}},                                                                         // 3868 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3870, Callee: 375}}},                                                                        // 3869 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3871, Set: 338}}},                                                                         // 3870 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3872, Callee: 168}}},                                                                        // 3871 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3873, Set: 339}}},                                                                         // 3872 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3874, Set: 306}}},                                                                         // 3873 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3876, Callee: 168}}},                                                                        // 3874 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3877, Callee: 295}}},                                                                        // 3875 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3875}, {Kind: Step, Target: 3877}}},                                                         // 3876 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3880}}},                                                                                     // 3877 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3879, Set: 61}}},                                                                          // 3878 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3881, Callee: 303}}},                                                                        // 3879 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3878}, {Kind: Step, Target: 3881}}},                                                         // 3880 natsSource
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 549}}},                                                                                      // 3881 natsSource
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3883, Set: 109}}},                                                                         // 3882 endpointSource
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3886, Callee: 377}}},                                                                        // 3883 endpointSource
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3885, Set: 61}}},                                                                          // 3884 endpointSource
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3887, Callee: 277}}},                                                                        // 3885 endpointSource
-	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 3884}, {Kind: Step, Target: 3887}}},                                                         // 3886 endpointSource
-	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 551}}},                                                                                      // 3887 endpointSource
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3889, Set: 109}}},                                                                         // 3888 pathSource
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3892, Callee: 76}}},                                                                         // 3889 pathSource
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3891, Set: 33}}},                                                                          // 3890 pathSource
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3893, Callee: 376}}},                                                                        // 3891 pathSource
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3890}, {Kind: Step, Target: 3893}}},                                                         // 3892 pathSource
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3895}}},                                                                                     // 3893 pathSource
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3896, Callee: 73}}},                                                                         // 3894 pathSource
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3894}, {Kind: Step, Target: 3896}}},                                                         // 3895 pathSource
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3899}}},                                                                                     // 3896 pathSource
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3898, Set: 61}}},                                                                          // 3897 pathSource
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3900, Callee: 277}}},                                                                        // 3898 pathSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3849}}},                                                                                     // 3851 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3853, Set: 304}}},                                                                         // 3852 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3854, Set: 139}}},                                                                         // 3853 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3856, Callee: 273}}},                                                                        // 3854 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3857, Callee: 295}}},                                                                        // 3855 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3855}, {Kind: Step, Target: 3857}}},                                                         // 3856 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3859}}},                                                                                     // 3857 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3860, Callee: 272}}},                                                                        // 3858 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3858}, {Kind: Step, Target: 3860}}},                                                         // 3859 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3863}}},                                                                                     // 3860 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3862, Set: 61}}},                                                                          // 3861 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3864, Callee: 296}}},                                                                        // 3862 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3861}, {Kind: Step, Target: 3864}}},                                                         // 3863 kafkaSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 543}}},                                                                                      // 3864 kafkaSource
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3866, Set: 33}}},                                                                          // 3865 tombstoneRule
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3867, Set: 335}}},                                                                         // 3866 tombstoneRule
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3868, Set: 336}}},                                                                         // 3867 tombstoneRule
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 545}}},                                                                                      // 3868 tombstoneRule
+	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3870, Set: 337}}},                                                                         // 3869 kafkaOffset
+	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3871, Set: 306}}},                                                                         // 3870 kafkaOffset
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3874, Callee: 168}}},                                                                        // 3871 kafkaOffset
+	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3874, Set: 4}}},                                                                           // 3872 kafkaOffset
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3869}, {Kind: Step, Target: 3872}}},                                                         // 3873 kafkaOffset
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 547}}},                                                                                      // 3874 kafkaOffset
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3876, Set: 142}}},                                                                         // 3875 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3877, Callee: 375}}},                                                                        // 3876 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3878, Set: 338}}},                                                                         // 3877 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3879, Callee: 168}}},                                                                        // 3878 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3880, Set: 339}}},                                                                         // 3879 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3881, Set: 306}}},                                                                         // 3880 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3883, Callee: 168}}},                                                                        // 3881 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3884, Callee: 295}}},                                                                        // 3882 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3882}, {Kind: Step, Target: 3884}}},                                                         // 3883 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3887}}},                                                                                     // 3884 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3886, Set: 61}}},                                                                          // 3885 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3888, Callee: 303}}},                                                                        // 3886 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3885}, {Kind: Step, Target: 3888}}},                                                         // 3887 natsSource
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 549}}},                                                                                      // 3888 natsSource
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3890, Set: 109}}},                                                                         // 3889 endpointSource
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3893, Callee: 377}}},                                                                        // 3890 endpointSource
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3892, Set: 61}}},                                                                          // 3891 endpointSource
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3894, Callee: 277}}},                                                                        // 3892 endpointSource
+	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 3891}, {Kind: Step, Target: 3894}}},                                                         // 3893 endpointSource
+	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 551}}},                                                                                      // 3894 endpointSource
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3896, Set: 109}}},                                                                         // 3895 pathSource
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3899, Callee: 76}}},                                                                         // 3896 pathSource
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3898, Set: 33}}},                                                                          // 3897 pathSource
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3900, Callee: 376}}},                                                                        // 3898 pathSource
 	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3897}, {Kind: Step, Target: 3900}}},                                                         // 3899 pathSource
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 553}}},                                                                                      // 3900 pathSource
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3910, Callee: 303}}},                                                                        // 3901 endpointMode
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3904, Set: 287}}},                                                                         // 3902 endpointMode
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3905, Callee: 199}}},                                                                        // 3903 endpointMode
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3903}, {Kind: Step, Target: 3905}}},                                                         // 3904 endpointMode
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3907}}},                                                                                     // 3905 endpointMode
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3908, Callee: 197}}},                                                                        // 3906 endpointMode
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3906}, {Kind: Step, Target: 3908}}},                                                         // 3907 endpointMode
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3910}}},                                                                                     // 3908 endpointMode
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3901}, {Kind: Step, Target: 3902}}},                                                         // 3909 endpointMode
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 555}}},                                                                                      // 3910 endpointMode
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3912, Set: 110}}},                                                                         // 3911 httpSource
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3913, Callee: 375}}},                                                                        // 3912 httpSource
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3914, Set: 340}}},                                                                         // 3913 httpSource
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3916, Callee: 164}}},                                                                        // 3914 httpSource
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3917, Callee: 279}}},                                                                        // 3915 httpSource
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3915}, {Kind: Step, Target: 3917}}},                                                         // 3916 httpSource
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3919}}},                                                                                     // 3917 httpSource
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3920, Callee: 280}}},                                                                        // 3918 httpSource
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3918}, {Kind: Step, Target: 3920}}},                                                         // 3919 httpSource
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 557}}},                                                                                      // 3920 httpSource
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3922, Set: 341}}},                                                                         // 3921 nextPage
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3930, Set: 342}}},                                                                         // 3922 nextPage
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3931, Set: 79}}},                                                                          // 3923 nextPage
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3925, Set: 82}}},                                                                          // 3924 nextPage
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3928, Set: 21}}},                                                                          // 3925 nextPage
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3927, Set: 89}}},                                                                          // 3926 nextPage
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3929, Set: 21}}},                                                                          // 3927 nextPage
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3926}, {Kind: Step, Target: 3929}}},                                                         // 3928 nextPage
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3931}}},                                                                                     // 3929 nextPage
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3923}, {Kind: Step, Target: 3924}}},                                                         // 3930 nextPage
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 559}}},                                                                                      // 3931 nextPage
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3933, Set: 343}}},                                                                         // 3932 pollCursor
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3934, Set: 82}}},                                                                          // 3933 pollCursor
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3935, Set: 21}}},                                                                          // 3934 pollCursor
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3936, Set: 89}}},                                                                          // 3935 pollCursor
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3937, Set: 21}}},                                                                          // 3936 pollCursor
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 561}}},                                                                                      // 3937 pollCursor
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3939, Set: 145}}},                                                                         // 3938 prometheusSource
-	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3940, Callee: 375}}},                                                                        // 3939 prometheusSource
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3941, Set: 344}}},                                                                         // 3940 prometheusSource
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3942, Set: 21}}},                                                                          // 3941 prometheusSource
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3943, Set: 340}}},                                                                         // 3942 prometheusSource
-	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 164}}},                                                                        // 3943 prometheusSource
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 563}}},                                                                                      // 3944 prometheusSource
-	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3946, Set: 143}}},                                                                         // 3945 pulsarSource
-	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3947, Callee: 375}}},                                                                        // 3946 pulsarSource
-	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3948, Set: 334}}},                                                                         // 3947 pulsarSource
-	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3949, Callee: 168}}},                                                                        // 3948 pulsarSource
-	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3950, Set: 171}}},                                                                         // 3949 pulsarSource
-	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3952, Callee: 168}}},                                                                        // 3950 pulsarSource
-	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3953, Callee: 295}}},                                                                        // 3951 pulsarSource
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3951}, {Kind: Step, Target: 3953}}},                                                         // 3952 pulsarSource
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3956}}},                                                                                     // 3953 pulsarSource
-	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3955, Set: 61}}},                                                                          // 3954 pulsarSource
-	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3957, Callee: 296}}},                                                                        // 3955 pulsarSource
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3954}, {Kind: Step, Target: 3957}}},                                                         // 3956 pulsarSource
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 565}}},                                                                                      // 3957 pulsarSource
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3959, Set: 146}}},                                                                         // 3958 rabbitmqSource
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3960, Callee: 375}}},                                                                        // 3959 rabbitmqSource
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3961, Set: 339}}},                                                                         // 3960 rabbitmqSource
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3963, Callee: 168}}},                                                                        // 3961 rabbitmqSource
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 295}}},                                                                        // 3962 rabbitmqSource
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3962}, {Kind: Step, Target: 3964}}},                                                         // 3963 rabbitmqSource
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3967}}},                                                                                     // 3964 rabbitmqSource
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3966, Set: 61}}},                                                                          // 3965 rabbitmqSource
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3968, Callee: 297}}},                                                                        // 3966 rabbitmqSource
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3965}, {Kind: Step, Target: 3968}}},                                                         // 3967 rabbitmqSource
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 567}}},                                                                                      // 3968 rabbitmqSource
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3970, Set: 150}}},                                                                         // 3969 sqsSource
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3971, Callee: 375}}},                                                                        // 3970 sqsSource
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3972, Set: 339}}},                                                                         // 3971 sqsSource
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3974, Callee: 168}}},                                                                        // 3972 sqsSource
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3975, Callee: 295}}},                                                                        // 3973 sqsSource
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3973}, {Kind: Step, Target: 3975}}},                                                         // 3974 sqsSource
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3978}}},                                                                                     // 3975 sqsSource
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3977, Set: 61}}},                                                                          // 3976 sqsSource
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3979, Callee: 297}}},                                                                        // 3977 sqsSource
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3976}, {Kind: Step, Target: 3979}}},                                                         // 3978 sqsSource
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 569}}},                                                                                      // 3979 sqsSource
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3981, Set: 147}}},                                                                         // 3980 redisSource
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3982, Set: 345}}},                                                                         // 3981 redisSource
-	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3983, Callee: 375}}},                                                                        // 3982 redisSource
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3984, Set: 346}}},                                                                         // 3983 redisSource
-	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3987, Callee: 168}}},                                                                        // 3984 redisSource
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3986, Set: 61}}},                                                                          // 3985 redisSource
-	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3988, Callee: 303}}},                                                                        // 3986 redisSource
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3985}, {Kind: Step, Target: 3988}}},                                                         // 3987 redisSource
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 571}}},                                                                                      // 3988 redisSource
-	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3990, Set: 142}}},                                                                         // 3989 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3991, Set: 347}}},                                                                         // 3990 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3992, Callee: 375}}},                                                                        // 3991 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3993, Set: 348}}},                                                                         // 3992 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3994, Callee: 168}}},                                                                        // 3993 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3995, Set: 337}}},                                                                         // 3994 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3998, Callee: 168}}},                                                                        // 3995 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3997, Set: 338}}},                                                                         // 3996 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3999, Callee: 168}}},                                                                        // 3997 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3996}, {Kind: Step, Target: 3999}}},                                                         // 3998 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 4001}}},                                                                                     // 3999 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 4002, Callee: 295}}},                                                                        // 4000 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 4000}, {Kind: Step, Target: 4002}}},                                                         // 4001 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 4005}}},                                                                                     // 4002 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 4004, Set: 61}}},                                                                          // 4003 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 4006, Callee: 296}}},                                                                        // 4004 jetStreamSource
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3902}}},                                                                                     // 3900 pathSource
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3903, Callee: 73}}},                                                                         // 3901 pathSource
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3901}, {Kind: Step, Target: 3903}}},                                                         // 3902 pathSource
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3906}}},                                                                                     // 3903 pathSource
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3905, Set: 61}}},                                                                          // 3904 pathSource
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3907, Callee: 277}}},                                                                        // 3905 pathSource
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3904}, {Kind: Step, Target: 3907}}},                                                         // 3906 pathSource
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 553}}},                                                                                      // 3907 pathSource
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3917, Callee: 303}}},                                                                        // 3908 endpointMode
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3911, Set: 287}}},                                                                         // 3909 endpointMode
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3912, Callee: 199}}},                                                                        // 3910 endpointMode
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3910}, {Kind: Step, Target: 3912}}},                                                         // 3911 endpointMode
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3914}}},                                                                                     // 3912 endpointMode
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3915, Callee: 197}}},                                                                        // 3913 endpointMode
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3913}, {Kind: Step, Target: 3915}}},                                                         // 3914 endpointMode
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3917}}},                                                                                     // 3915 endpointMode
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3908}, {Kind: Step, Target: 3909}}},                                                         // 3916 endpointMode
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 555}}},                                                                                      // 3917 endpointMode
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3919, Set: 110}}},                                                                         // 3918 httpSource
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3920, Callee: 375}}},                                                                        // 3919 httpSource
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3921, Set: 340}}},                                                                         // 3920 httpSource
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3923, Callee: 164}}},                                                                        // 3921 httpSource
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3924, Callee: 279}}},                                                                        // 3922 httpSource
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3922}, {Kind: Step, Target: 3924}}},                                                         // 3923 httpSource
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3926}}},                                                                                     // 3924 httpSource
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3927, Callee: 280}}},                                                                        // 3925 httpSource
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3925}, {Kind: Step, Target: 3927}}},                                                         // 3926 httpSource
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 557}}},                                                                                      // 3927 httpSource
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3929, Set: 341}}},                                                                         // 3928 nextPage
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3937, Set: 342}}},                                                                         // 3929 nextPage
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3938, Set: 79}}},                                                                          // 3930 nextPage
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3932, Set: 82}}},                                                                          // 3931 nextPage
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3935, Set: 21}}},                                                                          // 3932 nextPage
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3934, Set: 89}}},                                                                          // 3933 nextPage
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3936, Set: 21}}},                                                                          // 3934 nextPage
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3933}, {Kind: Step, Target: 3936}}},                                                         // 3935 nextPage
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3938}}},                                                                                     // 3936 nextPage
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3930}, {Kind: Step, Target: 3931}}},                                                         // 3937 nextPage
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 559}}},                                                                                      // 3938 nextPage
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3940, Set: 343}}},                                                                         // 3939 pollCursor
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3941, Set: 82}}},                                                                          // 3940 pollCursor
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3942, Set: 21}}},                                                                          // 3941 pollCursor
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3943, Set: 89}}},                                                                          // 3942 pollCursor
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3944, Set: 21}}},                                                                          // 3943 pollCursor
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 561}}},                                                                                      // 3944 pollCursor
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3946, Set: 145}}},                                                                         // 3945 prometheusSource
+	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3947, Callee: 375}}},                                                                        // 3946 prometheusSource
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3948, Set: 344}}},                                                                         // 3947 prometheusSource
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3949, Set: 21}}},                                                                          // 3948 prometheusSource
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3950, Set: 340}}},                                                                         // 3949 prometheusSource
+	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3951, Callee: 164}}},                                                                        // 3950 prometheusSource
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 563}}},                                                                                      // 3951 prometheusSource
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3953, Set: 143}}},                                                                         // 3952 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3954, Callee: 375}}},                                                                        // 3953 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3955, Set: 334}}},                                                                         // 3954 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3956, Callee: 168}}},                                                                        // 3955 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3957, Set: 171}}},                                                                         // 3956 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3959, Callee: 168}}},                                                                        // 3957 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3960, Callee: 295}}},                                                                        // 3958 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3958}, {Kind: Step, Target: 3960}}},                                                         // 3959 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3963}}},                                                                                     // 3960 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3962, Set: 61}}},                                                                          // 3961 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 296}}},                                                                        // 3962 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3961}, {Kind: Step, Target: 3964}}},                                                         // 3963 pulsarSource
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 565}}},                                                                                      // 3964 pulsarSource
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3966, Set: 146}}},                                                                         // 3965 rabbitmqSource
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3967, Callee: 375}}},                                                                        // 3966 rabbitmqSource
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3968, Set: 339}}},                                                                         // 3967 rabbitmqSource
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3970, Callee: 168}}},                                                                        // 3968 rabbitmqSource
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3971, Callee: 295}}},                                                                        // 3969 rabbitmqSource
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3969}, {Kind: Step, Target: 3971}}},                                                         // 3970 rabbitmqSource
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3974}}},                                                                                     // 3971 rabbitmqSource
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3973, Set: 61}}},                                                                          // 3972 rabbitmqSource
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3975, Callee: 297}}},                                                                        // 3973 rabbitmqSource
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3972}, {Kind: Step, Target: 3975}}},                                                         // 3974 rabbitmqSource
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 567}}},                                                                                      // 3975 rabbitmqSource
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3977, Set: 150}}},                                                                         // 3976 sqsSource
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3978, Callee: 375}}},                                                                        // 3977 sqsSource
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3979, Set: 339}}},                                                                         // 3978 sqsSource
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3981, Callee: 168}}},                                                                        // 3979 sqsSource
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3982, Callee: 295}}},                                                                        // 3980 sqsSource
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3980}, {Kind: Step, Target: 3982}}},                                                         // 3981 sqsSource
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3985}}},                                                                                     // 3982 sqsSource
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3984, Set: 61}}},                                                                          // 3983 sqsSource
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3986, Callee: 297}}},                                                                        // 3984 sqsSource
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3983}, {Kind: Step, Target: 3986}}},                                                         // 3985 sqsSource
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 569}}},                                                                                      // 3986 sqsSource
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3988, Set: 147}}},                                                                         // 3987 redisSource
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3989, Set: 345}}},                                                                         // 3988 redisSource
+	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3990, Callee: 375}}},                                                                        // 3989 redisSource
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3991, Set: 346}}},                                                                         // 3990 redisSource
+	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3994, Callee: 168}}},                                                                        // 3991 redisSource
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3993, Set: 61}}},                                                                          // 3992 redisSource
+	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3995, Callee: 303}}},                                                                        // 3993 redisSource
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3992}, {Kind: Step, Target: 3995}}},                                                         // 3994 redisSource
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 571}}},                                                                                      // 3995 redisSource
+	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3997, Set: 142}}},                                                                         // 3996 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3998, Set: 347}}},                                                                         // 3997 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3999, Callee: 375}}},                                                                        // 3998 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 4000, Set: 348}}},                                                                         // 3999 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 4001, Callee: 168}}},                                                                        // 4000 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 4002, Set: 337}}},                                                                         // 4001 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 4005, Callee: 168}}},                                                                        // 4002 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 4004, Set: 338}}},                                                                         // 4003 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 4006, Callee: 168}}},                                                                        // 4004 jetStreamSource
 	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 4003}, {Kind: Step, Target: 4006}}},                                                         // 4005 jetStreamSource
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 573}}},                                                                                      // 4006 jetStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 4008, Set: 147}}},                                                                         // 4007 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 4009, Set: 348}}},                                                                         // 4008 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 4010, Callee: 375}}},                                                                        // 4009 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 4011, Set: 163}}},                                                                         // 4010 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 4012, Callee: 168}}},                                                                        // 4011 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 4013, Set: 306}}},                                                                         // 4012 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 4015, Callee: 168}}},                                                                        // 4013 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 4016, Callee: 288}}},                                                                        // 4014 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 4014}, {Kind: Step, Target: 4016}}},                                                         // 4015 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 4018}}},                                                                                     // 4016 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 4019, Callee: 295}}},                                                                        // 4017 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 4017}, {Kind: Step, Target: 4019}}},                                                         // 4018 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 4022}}},                                                                                     // 4019 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 4021, Set: 61}}},                                                                          // 4020 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 4023, Callee: 296}}},                                                                        // 4021 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 4020}, {Kind: Step, Target: 4023}}},                                                         // 4022 redisStreamSource
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 575}}},                                                                                      // 4023 redisStreamSource
-	{Rule: 288, Edges: []Edge{{Kind: Accept, Target: 4025, Set: 52}}},                                                                          // 4024 payloadField
-	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 4026, Callee: 168}}},                                                                        // 4025 payloadField
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 577}}},                                                                                      // 4026 payloadField
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4028, Set: 148}}},                                                                         // 4027 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4029, Callee: 375}}},                                                                        // 4028 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4030, Set: 334}}},                                                                         // 4029 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4032, Callee: 168}}},                                                                        // 4030 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4033, Callee: 295}}},                                                                        // 4031 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4031}, {Kind: Step, Target: 4033}}},                                                         // 4032 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4054}}},                                                                                     // 4033 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4035, Set: 349}}},                                                                         // 4034 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4037, Set: 350}}},                                                                         // 4035 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4034}, {Kind: Step, Target: 4037}}},                                                         // 4036 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4040}}},                                                                                     // 4037 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4039, Set: 351}}},                                                                         // 4038 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4041, Callee: 163}}},                                                                        // 4039 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4038}, {Kind: Step, Target: 4041}}},                                                         // 4040 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4044}}},                                                                                     // 4041 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4043, Set: 61}}},                                                                          // 4042 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4045, Callee: 298}}},                                                                        // 4043 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4042}, {Kind: Step, Target: 4045}}},                                                         // 4044 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4055}}},                                                                                     // 4045 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4047, Set: 349}}},                                                                         // 4046 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4050, Set: 352}}},                                                                         // 4047 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4049, Set: 351}}},                                                                         // 4048 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4051, Callee: 163}}},                                                                        // 4049 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4048}, {Kind: Step, Target: 4051}}},                                                         // 4050 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4052}}},                                                                                     // 4051 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4053, Set: 61}}},                                                                          // 4052 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4055, Callee: 298}}},                                                                        // 4053 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4036}, {Kind: Step, Target: 4046}}},                                                         // 4054 mqttSource
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 579}}},                                                                                      // 4055 mqttSource
-	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 4057, Set: 149}}},                                                                         // 4056 zeromqSource
-	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 4060, Callee: 375}}},                                                                        // 4057 zeromqSource
-	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 4059, Set: 61}}},                                                                          // 4058 zeromqSource
-	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 4061, Callee: 303}}},                                                                        // 4059 zeromqSource
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 4058}, {Kind: Step, Target: 4061}}},                                                         // 4060 zeromqSource
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 581}}},                                                                                      // 4061 zeromqSource
-	{Rule: 291, Edges: []Edge{{Kind: Accept, Target: 4063, Set: 111}}},                                                                         // 4062 websocketsSource
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 4066, Callee: 375}}},                                                                        // 4063 websocketsSource
-	{Rule: 291, Edges: []Edge{{Kind: Accept, Target: 4065, Set: 61}}},                                                                          // 4064 websocketsSource
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 4067, Callee: 303}}},                                                                        // 4065 websocketsSource
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 4064}, {Kind: Step, Target: 4067}}},                                                         // 4066 websocketsSource
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 583}}},                                                                                      // 4067 websocketsSource
-	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 4069, Set: 75}}},                                                                          // 4068 syslogSource
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 4072, Callee: 375}}},                                                                        // 4069 syslogSource
-	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 4071, Set: 61}}},                                                                          // 4070 syslogSource
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 4073, Callee: 303}}},                                                                        // 4071 syslogSource
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 4070}, {Kind: Step, Target: 4073}}},                                                         // 4072 syslogSource
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 585}}},                                                                                      // 4073 syslogSource
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 4075, Set: 107}}},                                                                         // 4074 clientSource
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 4076, Set: 40}}},                                                                          // 4075 clientSource
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 4078, Callee: 369}}},                                                                        // 4076 clientSource
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 4079, Callee: 294}}},                                                                        // 4077 clientSource
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 4077}, {Kind: Step, Target: 4079}}},                                                         // 4078 clientSource
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 4082}}},                                                                                     // 4079 clientSource
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 4081, Set: 61}}},                                                                          // 4080 clientSource
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 4083, Callee: 330}}},                                                                        // 4081 clientSource
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 4080}, {Kind: Step, Target: 4083}}},                                                         // 4082 clientSource
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 587}}},                                                                                      // 4083 clientSource
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 4085, Set: 10}}},                                                                          // 4084 requiredUsers
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 4086, Set: 26}}},                                                                          // 4085 requiredUsers
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 4091, Callee: 397}}},                                                                        // 4086 requiredUsers
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 4088, Set: 42}}},                                                                          // 4087 requiredUsers
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 4090, Callee: 397}}},                                                                        // 4088 requiredUsers
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 4087}}},                                                                                     // 4089 requiredUsers
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 4093}}},                                                                                     // 4090 requiredUsers
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 4089}, {Kind: Step, Target: 4092}}},                                                         // 4091 requiredUsers
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 589}}},                                                                                      // 4092 requiredUsers
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 4091}}},                                                                                     // 4093 requiredUsers
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4095, Set: 131}}},                                                                         // 4094 instances
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 4096, Callee: 162}}},                                                                        // 4095 instances
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 591}}},                                                                                      // 4096 instances
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 4101, Callee: 299}}},                                                                        // 4097 logMode
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 4101, Callee: 301}}},                                                                        // 4098 logMode
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 4101, Callee: 302}}},                                                                        // 4099 logMode
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 4097}, {Kind: Step, Target: 4098}, {Kind: Step, Target: 4099}}},                             // 4100 logMode
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 593}}},                                                                                      // 4101 logMode
-	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 4105, Callee: 299}}},                                                                        // 4102 queueMode
-	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 4105, Callee: 301}}},                                                                        // 4103 queueMode
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4102}, {Kind: Step, Target: 4103}}},                                                         // 4104 queueMode
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 595}}},                                                                                      // 4105 queueMode
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4111, Callee: 296}}},                                                                        // 4106 mqttMode
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4108, Callee: 304}}},                                                                        // 4107 mqttMode
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4109, Set: 288}}},                                                                         // 4108 mqttMode
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4111}}},                                                                                     // 4109 mqttMode
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4106}, {Kind: Step, Target: 4107}}},                                                         // 4110 mqttMode
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 597}}},                                                                                      // 4111 mqttMode
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 4114, Set: 287}}},                                                                         // 4112 ackParallel
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4115, Callee: 199}}},                                                                        // 4113 ackParallel
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4113}, {Kind: Step, Target: 4115}}},                                                         // 4114 ackParallel
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4117}}},                                                                                     // 4115 ackParallel
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4118, Callee: 300}}},                                                                        // 4116 ackParallel
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4116}, {Kind: Step, Target: 4118}}},                                                         // 4117 ackParallel
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4120}}},                                                                                     // 4118 ackParallel
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4121, Callee: 197}}},                                                                        // 4119 ackParallel
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4119}, {Kind: Step, Target: 4121}}},                                                         // 4120 ackParallel
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4123}}},                                                                                     // 4121 ackParallel
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4124, Callee: 196}}},                                                                        // 4122 ackParallel
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4122}, {Kind: Step, Target: 4124}}},                                                         // 4123 ackParallel
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 599}}},                                                                                      // 4124 ackParallel
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 4126, Set: 173}}},                                                                         // 4125 batchTimeout
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 4127, Set: 119}}},                                                                         // 4126 batchTimeout
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4128, Callee: 164}}},                                                                        // 4127 batchTimeout
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 601}}},                                                                                      // 4128 batchTimeout
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 4130, Set: 287}}},                                                                         // 4129 ackSequential
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 4132, Set: 288}}},                                                                         // 4130 ackSequential
-	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 4133, Callee: 197}}},                                                                        // 4131 ackSequential
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4131}, {Kind: Step, Target: 4133}}},                                                         // 4132 ackSequential
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4135}}},                                                                                     // 4133 ackSequential
-	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 4136, Callee: 196}}},                                                                        // 4134 ackSequential
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4134}, {Kind: Step, Target: 4136}}},                                                         // 4135 ackSequential
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 603}}},                                                                                      // 4136 ackSequential
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4139, Callee: 304}}},                                                                        // 4137 noAckParallel
-	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 4140, Set: 289}}},                                                                         // 4138 noAckParallel
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 4138}, {Kind: Step, Target: 4140}}},                                                         // 4139 noAckParallel
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 605}}},                                                                                      // 4140 noAckParallel
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 4143, Callee: 304}}},                                                                        // 4141 noAckSequential
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 4144, Set: 288}}},                                                                         // 4142 noAckSequential
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 4142}, {Kind: Step, Target: 4144}}},                                                         // 4143 noAckSequential
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 607}}},                                                                                      // 4144 noAckSequential
-	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 4149, Set: 353}}},                                                                         // 4145 noAck
-	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 4147, Set: 354}}},                                                                         // 4146 noAck
-	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 4149, Set: 287}}},                                                                         // 4147 noAck
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 4145}, {Kind: Step, Target: 4146}}},                                                         // 4148 noAck
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 609}}},                                                                                      // 4149 noAck
-	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 4151, Set: 33}}},                                                                          // 4150 quiesce
-	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 4152, Set: 355}}},                                                                         // 4151 quiesce
-	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 4153, Callee: 306}}},                                                                        // 4152 quiesce
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 611}}},                                                                                      // 4153 quiesce
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4171, Set: 356}}},                                                                         // 4154 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4156, Set: 357}}},                                                                         // 4155 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4157, Set: 86}}},                                                                          // 4156 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4158, Set: 269}}},                                                                         // 4157 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 4163, Callee: 166}}},                                                                        // 4158 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4160, Set: 33}}},                                                                          // 4159 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4161, Set: 358}}},                                                                         // 4160 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4162, Set: 53}}},                                                                          // 4161 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4164, Set: 359}}},                                                                         // 4162 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 4159}, {Kind: Step, Target: 4164}}},                                                         // 4163 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 4171}}},                                                                                     // 4164 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4171, Set: 53}}},                                                                          // 4165 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4167, Set: 360}}},                                                                         // 4166 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4168, Set: 285}}},                                                                         // 4167 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4169, Set: 361}}},                                                                         // 4168 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 4171, Callee: 164}}},                                                                        // 4169 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 4154}, {Kind: Step, Target: 4155}, {Kind: Step, Target: 4165}, {Kind: Step, Target: 4166}}}, // 4170 quiesceMode
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 613}}},                                                                                      // 4171 quiesceMode
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4173, Set: 362}}},                                                                         // 4172 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4192, Set: 334}}},                                                                         // 4173 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4175, Set: 363}}},                                                                         // 4174 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4192, Set: 339}}},                                                                         // 4175 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4177, Set: 147}}},                                                                         // 4176 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4192, Set: 364}}},                                                                         // 4177 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4179, Set: 142}}},                                                                         // 4178 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4192, Set: 365}}},                                                                         // 4179 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4181, Set: 145}}},                                                                         // 4180 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4192, Set: 344}}},                                                                         // 4181 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4183, Set: 149}}},                                                                         // 4182 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4192, Set: 366}}},                                                                         // 4183 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4185, Set: 110}}},                                                                         // 4184 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4192, Set: 367}}},                                                                         // 4185 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4187, Set: 111}}},                                                                         // 4186 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4192, Set: 368}}},                                                                         // 4187 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4189, Set: 75}}},                                                                          // 4188 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4192, Set: 369}}},                                                                         // 4189 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4192, Set: 107}}},                                                                         // 4190 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 4172}, {Kind: Step, Target: 4174}, {Kind: Step, Target: 4176}, {Kind: Step, Target: 4178}, {Kind: Step, Target: 4180}, {Kind: Step, Target: 4182}, {Kind: Step, Target: 4184}, {Kind: Step, Target: 4186}, {Kind: Step, Target: 4188}, {Kind: Step, Target: 4190}}}, // 4191 ingestorEntity
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 615}}},                                                          // 4192 ingestorEntity
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4195, Callee: 307}}},                                            // 4193 alterIngestor
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4193}, {Kind: Step, Target: 4195}}},                             // 4194 alterIngestor
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4196}}},                                                         // 4195 alterIngestor
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 4197, Set: 176}}},                                             // 4196 alterIngestor
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4198, Callee: 381}}},                                            // 4197 alterIngestor
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4203, Callee: 309}}},                                            // 4198 alterIngestor
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 4200, Set: 42}}},                                              // 4199 alterIngestor
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4202, Callee: 309}}},                                            // 4200 alterIngestor
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4199}}},                                                         // 4201 alterIngestor
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4205}}},                                                         // 4202 alterIngestor
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4201}, {Kind: Step, Target: 4204}}},                             // 4203 alterIngestor
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 617}}},                                                          // 4204 alterIngestor
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4203}}},                                                         // 4205 alterIngestor
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4207, Set: 16}}},                                              // 4206 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4210, Set: 31}}},                                              // 4207 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4211, Callee: 270}}},                                            // 4208 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4211, Callee: 293}}},                                            // 4209 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4208}, {Kind: Step, Target: 4209}}},                             // 4210 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4245}}},                                                         // 4211 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4213, Set: 16}}},                                              // 4212 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4214, Set: 332}}},                                             // 4213 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4215, Set: 73}}},                                              // 4214 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4245, Callee: 373}}},                                            // 4215 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4217, Set: 16}}},                                              // 4216 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4245, Callee: 269}}},                                            // 4217 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4219, Set: 53}}},                                              // 4218 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4245, Set: 140}}},                                             // 4219 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4221, Set: 16}}},                                              // 4220 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4222, Set: 270}}},                                             // 4221 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4245, Callee: 182}}},                                            // 4222 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4224, Set: 53}}},                                              // 4223 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4225, Set: 270}}},                                             // 4224 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4245, Set: 199}}},                                             // 4225 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4227, Set: 296}}},                                             // 4226 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4228, Set: 297}}},                                             // 4227 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4245, Callee: 212}}},                                            // 4228 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4230, Set: 53}}},                                              // 4229 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4231, Set: 297}}},                                             // 4230 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4232, Set: 29}}},                                              // 4231 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4245, Callee: 380}}},                                            // 4232 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4234, Set: 16}}},                                              // 4233 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4235, Set: 293}}},                                             // 4234 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4239, Set: 290}}},                                             // 4235 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4240, Set: 291}}},                                             // 4236 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4240, Set: 292}}},                                             // 4237 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4240, Callee: 263}}},                                            // 4238 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4236}, {Kind: Step, Target: 4237}, {Kind: Step, Target: 4238}}}, // 4239 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4245}}},                                                         // 4240 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4242, Set: 16}}},                                              // 4241 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4243, Set: 355}}},                                             // 4242 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4245, Callee: 306}}},                                            // 4243 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4206}, {Kind: Step, Target: 4212}, {Kind: Step, Target: 4216}, {Kind: Step, Target: 4218}, {Kind: Step, Target: 4220}, {Kind: Step, Target: 4223}, {Kind: Step, Target: 4226}, {Kind: Step, Target: 4229}, {Kind: Step, Target: 4233}, {Kind: Step, Target: 4241}}}, // 4244 ingestorOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 619}}},                                                                                      // 4245 ingestorOperation
-	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 4247, Set: 180}}},                                                                         // 4246 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4248, Callee: 365}}},                                                                        // 4247 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 4249, Set: 31}}},                                                                          // 4248 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4251, Callee: 178}}},                                                                        // 4249 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4252, Callee: 311}}},                                                                        // 4250 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4250}, {Kind: Step, Target: 4252}}},                                                         // 4251 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4256}}},                                                                                     // 4252 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4255, Callee: 184}}},                                                                        // 4253 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4253}}},                                                                                     // 4254 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4258}}},                                                                                     // 4255 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4254}, {Kind: Step, Target: 4257}}},                                                         // 4256 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4259}}},                                                                                     // 4257 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4256}}},                                                                                     // 4258 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 4260, Set: 29}}},                                                                          // 4259 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4262, Callee: 312}}},                                                                        // 4260 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4263, Callee: 195}}},                                                                        // 4261 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4261}, {Kind: Step, Target: 4263}}},                                                         // 4262 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4265}}},                                                                                     // 4263 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4266, Callee: 200}}},                                                                        // 4264 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4264}, {Kind: Step, Target: 4266}}},                                                         // 4265 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4268}}},                                                                                     // 4266 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4269, Callee: 202}}},                                                                        // 4267 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4267}, {Kind: Step, Target: 4269}}},                                                         // 4268 createEmitter
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 621}}},                                                                                      // 4269 createEmitter
-	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4271, Set: 131}}},                                                                         // 4270 perPartition
-	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4272, Set: 370}}},                                                                         // 4271 perPartition
-	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4273, Set: 371}}},                                                                         // 4272 perPartition
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 623}}},                                                                                      // 4273 perPartition
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4275, Callee: 314}}},                                                                        // 4274 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4276, Callee: 313}}},                                                                        // 4275 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4277, Callee: 187}}},                                                                        // 4276 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4301}}},                                                                                     // 4277 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4281, Callee: 334}}},                                                                        // 4278 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Accept, Target: 4280, Set: 61}}},                                                                          // 4279 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4282, Callee: 354}}},                                                                        // 4280 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4279}, {Kind: Step, Target: 4282}}},                                                         // 4281 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4284}}},                                                                                     // 4282 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4285, Callee: 182}}},                                                                        // 4283 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4283}, {Kind: Step, Target: 4285}}},                                                         // 4284 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4301}}},                                                                                     // 4285 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4290, Callee: 352}}},                                                                        // 4286 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4291, Callee: 313}}},                                                                        // 4287 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Accept, Target: 4289, Set: 78}}},                                                                          // 4288 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Accept, Target: 4291, Set: 372}}},                                                                         // 4289 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4287}, {Kind: Step, Target: 4288}}},                                                         // 4290 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4292}}},                                                                                     // 4291 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4294, Callee: 187}}},                                                                        // 4292 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4295, Callee: 356}}},                                                                        // 4293 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4293}, {Kind: Step, Target: 4295}}},                                                         // 4294 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4301}}},                                                                                     // 4295 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4297, Callee: 355}}},                                                                        // 4296 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4298, Callee: 187}}},                                                                        // 4297 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4299, Callee: 356}}},                                                                        // 4298 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4301}}},                                                                                     // 4299 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4274}, {Kind: Step, Target: 4278}, {Kind: Step, Target: 4286}, {Kind: Step, Target: 4296}}}, // 4300 emitTarget
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 625}}},                                                                                      // 4301 emitTarget
-	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4310, Set: 88}}},                                                                          // 4302 emitEncoding
-	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4304, Set: 73}}},                                                                          // 4303 emitEncoding
-	{Rule: 313, Edges: []Edge{{Kind: Call, Target: 4311, Callee: 373}}},                                                                        // 4304 emitEncoding
-	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4308, Set: 68}}},                                                                          // 4305 emitEncoding
-	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4307, Set: 64}}},                                                                          // 4306 emitEncoding
-	{Rule: 313, Edges: []Edge{{Kind: Call, Target: 4309, Callee: 368}}},                                                                        // 4307 emitEncoding
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4306}, {Kind: Step, Target: 4309}}},                                                         // 4308 emitEncoding
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4311}}},                                                                                     // 4309 emitEncoding
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4303}, {Kind: Step, Target: 4305}}},                                                         // 4310 emitEncoding
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 627}}},                                                                                      // 4311 emitEncoding
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 315}}},                                                                        // 4312 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 316}}},                                                                        // 4313 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 317}}},                                                                        // 4314 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 318}}},                                                                        // 4315 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 319}}},                                                                        // 4316 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 320}}},                                                                        // 4317 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 321}}},                                                                        // 4318 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 322}}},                                                                        // 4319 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 323}}},                                                                        // 4320 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 327}}},                                                                        // 4321 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 328}}},                                                                        // 4322 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 343}}},                                                                        // 4323 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 4312}, {Kind: Step, Target: 4313}, {Kind: Step, Target: 4314}, {Kind: Step, Target: 4315}, {Kind: Step, Target: 4316}, {Kind: Step, Target: 4317}, {Kind: Step, Target: 4318}, {Kind: Step, Target: 4319}, {Kind: Step, Target: 4320}, {Kind: Step, Target: 4321}, {Kind: Step, Target: 4322}, {Kind: Step, Target: 4323}}}, // 4324 codecSink
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 629}}},                                                          // 4325 codecSink
-	{Rule: 315, Edges: []Edge{{Kind: Accept, Target: 4327, Set: 141}}},                                             // 4326 kafkaSink
-	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 4328, Callee: 375}}},                                            // 4327 kafkaSink
-	{Rule: 315, Edges: []Edge{{Kind: Accept, Target: 4329, Set: 334}}},                                             // 4328 kafkaSink
-	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 168}}},                                            // 4329 kafkaSink
-	{Rule: 315, Edges: []Edge{{Kind: Accept, Target: 4331, Set: 61}}},                                              // 4330 kafkaSink
-	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 4333, Callee: 331}}},                                            // 4331 kafkaSink
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 4330}, {Kind: Step, Target: 4333}}},                             // 4332 kafkaSink
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 631}}},                                                          // 4333 kafkaSink
-	{Rule: 316, Edges: []Edge{{Kind: Accept, Target: 4335, Set: 142}}},                                             // 4334 natsSink
-	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 4336, Callee: 375}}},                                            // 4335 natsSink
-	{Rule: 316, Edges: []Edge{{Kind: Accept, Target: 4337, Set: 338}}},                                             // 4336 natsSink
-	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 4338, Callee: 168}}},                                            // 4337 natsSink
-	{Rule: 316, Edges: []Edge{{Kind: Accept, Target: 4339, Set: 61}}},                                              // 4338 natsSink
-	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 4340, Callee: 333}}},                                            // 4339 natsSink
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 633}}},                                                          // 4340 natsSink
-	{Rule: 317, Edges: []Edge{{Kind: Accept, Target: 4342, Set: 143}}},                                             // 4341 pulsarSink
-	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4343, Callee: 375}}},                                            // 4342 pulsarSink
-	{Rule: 317, Edges: []Edge{{Kind: Accept, Target: 4344, Set: 334}}},                                             // 4343 pulsarSink
-	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4347, Callee: 168}}},                                            // 4344 pulsarSink
-	{Rule: 317, Edges: []Edge{{Kind: Accept, Target: 4346, Set: 61}}},                                              // 4345 pulsarSink
-	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4348, Callee: 331}}},                                            // 4346 pulsarSink
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4345}, {Kind: Step, Target: 4348}}},                             // 4347 pulsarSink
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 635}}},                                                          // 4348 pulsarSink
-	{Rule: 318, Edges: []Edge{{Kind: Accept, Target: 4350, Set: 146}}},                                             // 4349 rabbitmqSink
-	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 4351, Callee: 375}}},                                            // 4350 rabbitmqSink
-	{Rule: 318, Edges: []Edge{{Kind: Accept, Target: 4352, Set: 339}}},                                             // 4351 rabbitmqSink
-	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 4355, Callee: 168}}},                                            // 4352 rabbitmqSink
-	{Rule: 318, Edges: []Edge{{Kind: Accept, Target: 4354, Set: 61}}},                                              // 4353 rabbitmqSink
-	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 4356, Callee: 331}}},                                            // 4354 rabbitmqSink
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 4353}, {Kind: Step, Target: 4356}}},                             // 4355 rabbitmqSink
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 637}}},                                                          // 4356 rabbitmqSink
-	{Rule: 319, Edges: []Edge{{Kind: Accept, Target: 4358, Set: 147}}},                                             // 4357 redisSink
-	{Rule: 319, Edges: []Edge{{Kind: Accept, Target: 4359, Set: 345}}},                                             // 4358 redisSink
-	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4360, Callee: 375}}},                                            // 4359 redisSink
-	{Rule: 319, Edges: []Edge{{Kind: Accept, Target: 4361, Set: 346}}},                                             // 4360 redisSink
-	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4364, Callee: 168}}},                                            // 4361 redisSink
-	{Rule: 319, Edges: []Edge{{Kind: Accept, Target: 4363, Set: 61}}},                                              // 4362 redisSink
-	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4365, Callee: 329}}},                                            // 4363 redisSink
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 4362}, {Kind: Step, Target: 4365}}},                             // 4364 redisSink
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 639}}},                                                          // 4365 redisSink
-	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4367, Set: 147}}},                                             // 4366 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4368, Set: 348}}},                                             // 4367 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4369, Callee: 375}}},                                            // 4368 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4370, Set: 163}}},                                             // 4369 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4372, Callee: 168}}},                                            // 4370 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4373, Callee: 288}}},                                            // 4371 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4371}, {Kind: Step, Target: 4373}}},                             // 4372 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4377}}},                                                         // 4373 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4375, Set: 373}}},                                             // 4374 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4376, Set: 138}}},                                             // 4375 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4378, Callee: 162}}},                                            // 4376 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4374}, {Kind: Step, Target: 4378}}},                             // 4377 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4381}}},                                                         // 4378 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4380, Set: 61}}},                                              // 4379 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4382, Callee: 331}}},                                            // 4380 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4379}, {Kind: Step, Target: 4382}}},                             // 4381 redisStreamSink
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 641}}},                                                          // 4382 redisStreamSink
-	{Rule: 321, Edges: []Edge{{Kind: Accept, Target: 4384, Set: 148}}},                                             // 4383 mqttSink
-	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4385, Callee: 375}}},                                            // 4384 mqttSink
-	{Rule: 321, Edges: []Edge{{Kind: Accept, Target: 4386, Set: 334}}},                                             // 4385 mqttSink
-	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4389, Callee: 168}}},                                            // 4386 mqttSink
-	{Rule: 321, Edges: []Edge{{Kind: Accept, Target: 4388, Set: 61}}},                                              // 4387 mqttSink
-	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4390, Callee: 332}}},                                            // 4388 mqttSink
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 4387}, {Kind: Step, Target: 4390}}},                             // 4389 mqttSink
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 643}}},                                                          // 4390 mqttSink
-	{Rule: 322, Edges: []Edge{{Kind: Accept, Target: 4392, Set: 149}}},                                             // 4391 zeromqSink
-	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4395, Callee: 375}}},                                            // 4392 zeromqSink
-	{Rule: 322, Edges: []Edge{{Kind: Accept, Target: 4394, Set: 61}}},                                              // 4393 zeromqSink
-	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4396, Callee: 329}}},                                            // 4394 zeromqSink
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4393}, {Kind: Step, Target: 4396}}},                             // 4395 zeromqSink
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 645}}},                                                          // 4396 zeromqSink
-	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4398, Set: 150}}},                                             // 4397 sqsSink
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4399, Callee: 375}}},                                            // 4398 sqsSink
-	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4400, Set: 339}}},                                             // 4399 sqsSink
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4402, Callee: 326}}},                                            // 4400 sqsSink
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4403, Callee: 324}}},                                            // 4401 sqsSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4401}, {Kind: Step, Target: 4403}}},                             // 4402 sqsSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4404}}},                                                         // 4403 sqsSink
-	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4405, Set: 61}}},                                              // 4404 sqsSink
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4406, Callee: 325}}},                                            // 4405 sqsSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 647}}},                                                          // 4406 sqsSink
-	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4408, Set: 374}}},                                             // 4407 fifoGroup
-	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4412, Set: 306}}},                                             // 4408 fifoGroup
-	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4410, Set: 31}}},                                              // 4409 fifoGroup
-	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4413, Set: 128}}},                                             // 4410 fifoGroup
-	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4413, Callee: 138}}},                                            // 4411 fifoGroup
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4409}, {Kind: Step, Target: 4411}}},                             // 4412 fifoGroup
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 649}}},                                                          // 4413 fifoGroup
-	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4416, Set: 375}}},                                             // 4414 sqsSinkMode
-	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4417, Callee: 196}}},                                            // 4415 sqsSinkMode
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4415}, {Kind: Step, Target: 4417}}},                             // 4416 sqsSinkMode
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 651}}},                                                          // 4417 sqsSinkMode
-	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4423, Callee: 174}}},                                            // 4418 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4420, Set: 264}}},                                             // 4419 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4422, Callee: 174}}},                                            // 4420 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4419}}},                                                         // 4421 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4425}}},                                                         // 4422 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4421}, {Kind: Step, Target: 4424}}},                             // 4423 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4428}}},                                                         // 4424 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4423}}},                                                         // 4425 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4427, Set: 253}}},                                             // 4426 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4429, Set: 374}}},                                             // 4427 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4426}, {Kind: Step, Target: 4429}}},                             // 4428 sqsQueue
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 4008}}},                                                                                     // 4006 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 4009, Callee: 295}}},                                                                        // 4007 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 4007}, {Kind: Step, Target: 4009}}},                                                         // 4008 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 4012}}},                                                                                     // 4009 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 4011, Set: 61}}},                                                                          // 4010 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 4013, Callee: 296}}},                                                                        // 4011 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 4010}, {Kind: Step, Target: 4013}}},                                                         // 4012 jetStreamSource
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 573}}},                                                                                      // 4013 jetStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 4015, Set: 147}}},                                                                         // 4014 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 4016, Set: 348}}},                                                                         // 4015 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 4017, Callee: 375}}},                                                                        // 4016 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 4018, Set: 163}}},                                                                         // 4017 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 4019, Callee: 168}}},                                                                        // 4018 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 4020, Set: 306}}},                                                                         // 4019 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 4022, Callee: 168}}},                                                                        // 4020 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 4023, Callee: 288}}},                                                                        // 4021 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 4021}, {Kind: Step, Target: 4023}}},                                                         // 4022 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 4025}}},                                                                                     // 4023 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 4026, Callee: 295}}},                                                                        // 4024 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 4024}, {Kind: Step, Target: 4026}}},                                                         // 4025 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 4029}}},                                                                                     // 4026 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 4028, Set: 61}}},                                                                          // 4027 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 4030, Callee: 296}}},                                                                        // 4028 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 4027}, {Kind: Step, Target: 4030}}},                                                         // 4029 redisStreamSource
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 575}}},                                                                                      // 4030 redisStreamSource
+	{Rule: 288, Edges: []Edge{{Kind: Accept, Target: 4032, Set: 52}}},                                                                          // 4031 payloadField
+	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 4033, Callee: 168}}},                                                                        // 4032 payloadField
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 577}}},                                                                                      // 4033 payloadField
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4035, Set: 148}}},                                                                         // 4034 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4036, Callee: 375}}},                                                                        // 4035 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4037, Set: 334}}},                                                                         // 4036 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4039, Callee: 168}}},                                                                        // 4037 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4040, Callee: 295}}},                                                                        // 4038 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4038}, {Kind: Step, Target: 4040}}},                                                         // 4039 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4061}}},                                                                                     // 4040 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4042, Set: 349}}},                                                                         // 4041 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4044, Set: 350}}},                                                                         // 4042 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4041}, {Kind: Step, Target: 4044}}},                                                         // 4043 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4047}}},                                                                                     // 4044 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4046, Set: 351}}},                                                                         // 4045 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4048, Callee: 163}}},                                                                        // 4046 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4045}, {Kind: Step, Target: 4048}}},                                                         // 4047 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4051}}},                                                                                     // 4048 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4050, Set: 61}}},                                                                          // 4049 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4052, Callee: 298}}},                                                                        // 4050 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4049}, {Kind: Step, Target: 4052}}},                                                         // 4051 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4062}}},                                                                                     // 4052 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4054, Set: 349}}},                                                                         // 4053 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4057, Set: 352}}},                                                                         // 4054 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4056, Set: 351}}},                                                                         // 4055 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4058, Callee: 163}}},                                                                        // 4056 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4055}, {Kind: Step, Target: 4058}}},                                                         // 4057 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4059}}},                                                                                     // 4058 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 4060, Set: 61}}},                                                                          // 4059 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 4062, Callee: 298}}},                                                                        // 4060 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 4043}, {Kind: Step, Target: 4053}}},                                                         // 4061 mqttSource
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 579}}},                                                                                      // 4062 mqttSource
+	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 4064, Set: 149}}},                                                                         // 4063 zeromqSource
+	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 4067, Callee: 375}}},                                                                        // 4064 zeromqSource
+	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 4066, Set: 61}}},                                                                          // 4065 zeromqSource
+	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 4068, Callee: 303}}},                                                                        // 4066 zeromqSource
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 4065}, {Kind: Step, Target: 4068}}},                                                         // 4067 zeromqSource
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 581}}},                                                                                      // 4068 zeromqSource
+	{Rule: 291, Edges: []Edge{{Kind: Accept, Target: 4070, Set: 111}}},                                                                         // 4069 websocketsSource
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 4073, Callee: 375}}},                                                                        // 4070 websocketsSource
+	{Rule: 291, Edges: []Edge{{Kind: Accept, Target: 4072, Set: 61}}},                                                                          // 4071 websocketsSource
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 4074, Callee: 303}}},                                                                        // 4072 websocketsSource
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 4071}, {Kind: Step, Target: 4074}}},                                                         // 4073 websocketsSource
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 583}}},                                                                                      // 4074 websocketsSource
+	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 4076, Set: 75}}},                                                                          // 4075 syslogSource
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 4079, Callee: 375}}},                                                                        // 4076 syslogSource
+	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 4078, Set: 61}}},                                                                          // 4077 syslogSource
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 4080, Callee: 303}}},                                                                        // 4078 syslogSource
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 4077}, {Kind: Step, Target: 4080}}},                                                         // 4079 syslogSource
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 585}}},                                                                                      // 4080 syslogSource
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 4082, Set: 107}}},                                                                         // 4081 clientSource
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 4083, Set: 40}}},                                                                          // 4082 clientSource
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 4085, Callee: 369}}},                                                                        // 4083 clientSource
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 4086, Callee: 294}}},                                                                        // 4084 clientSource
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 4084}, {Kind: Step, Target: 4086}}},                                                         // 4085 clientSource
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 4089}}},                                                                                     // 4086 clientSource
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 4088, Set: 61}}},                                                                          // 4087 clientSource
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 4090, Callee: 330}}},                                                                        // 4088 clientSource
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 4087}, {Kind: Step, Target: 4090}}},                                                         // 4089 clientSource
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 587}}},                                                                                      // 4090 clientSource
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 4092, Set: 10}}},                                                                          // 4091 requiredUsers
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 4093, Set: 26}}},                                                                          // 4092 requiredUsers
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 4098, Callee: 397}}},                                                                        // 4093 requiredUsers
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 4095, Set: 42}}},                                                                          // 4094 requiredUsers
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 4097, Callee: 397}}},                                                                        // 4095 requiredUsers
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 4094}}},                                                                                     // 4096 requiredUsers
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 4100}}},                                                                                     // 4097 requiredUsers
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 4096}, {Kind: Step, Target: 4099}}},                                                         // 4098 requiredUsers
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 589}}},                                                                                      // 4099 requiredUsers
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 4098}}},                                                                                     // 4100 requiredUsers
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4102, Set: 131}}},                                                                         // 4101 instances
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 4103, Callee: 162}}},                                                                        // 4102 instances
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 591}}},                                                                                      // 4103 instances
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 4108, Callee: 299}}},                                                                        // 4104 logMode
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 4108, Callee: 301}}},                                                                        // 4105 logMode
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 4108, Callee: 302}}},                                                                        // 4106 logMode
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 4104}, {Kind: Step, Target: 4105}, {Kind: Step, Target: 4106}}},                             // 4107 logMode
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 593}}},                                                                                      // 4108 logMode
+	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 4112, Callee: 299}}},                                                                        // 4109 queueMode
+	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 4112, Callee: 301}}},                                                                        // 4110 queueMode
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4109}, {Kind: Step, Target: 4110}}},                                                         // 4111 queueMode
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 595}}},                                                                                      // 4112 queueMode
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4118, Callee: 296}}},                                                                        // 4113 mqttMode
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4115, Callee: 304}}},                                                                        // 4114 mqttMode
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4116, Set: 288}}},                                                                         // 4115 mqttMode
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4118}}},                                                                                     // 4116 mqttMode
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4113}, {Kind: Step, Target: 4114}}},                                                         // 4117 mqttMode
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 597}}},                                                                                      // 4118 mqttMode
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 4121, Set: 287}}},                                                                         // 4119 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4122, Callee: 199}}},                                                                        // 4120 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4120}, {Kind: Step, Target: 4122}}},                                                         // 4121 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4124}}},                                                                                     // 4122 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4125, Callee: 300}}},                                                                        // 4123 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4123}, {Kind: Step, Target: 4125}}},                                                         // 4124 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4127}}},                                                                                     // 4125 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4128, Callee: 197}}},                                                                        // 4126 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4126}, {Kind: Step, Target: 4128}}},                                                         // 4127 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4130}}},                                                                                     // 4128 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4131, Callee: 196}}},                                                                        // 4129 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4129}, {Kind: Step, Target: 4131}}},                                                         // 4130 ackParallel
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 599}}},                                                                                      // 4131 ackParallel
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 4133, Set: 173}}},                                                                         // 4132 batchTimeout
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 4134, Set: 119}}},                                                                         // 4133 batchTimeout
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4135, Callee: 164}}},                                                                        // 4134 batchTimeout
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 601}}},                                                                                      // 4135 batchTimeout
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 4137, Set: 287}}},                                                                         // 4136 ackSequential
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 4139, Set: 288}}},                                                                         // 4137 ackSequential
+	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 4140, Callee: 197}}},                                                                        // 4138 ackSequential
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4138}, {Kind: Step, Target: 4140}}},                                                         // 4139 ackSequential
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4142}}},                                                                                     // 4140 ackSequential
+	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 4143, Callee: 196}}},                                                                        // 4141 ackSequential
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4141}, {Kind: Step, Target: 4143}}},                                                         // 4142 ackSequential
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 603}}},                                                                                      // 4143 ackSequential
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4146, Callee: 304}}},                                                                        // 4144 noAckParallel
+	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 4147, Set: 289}}},                                                                         // 4145 noAckParallel
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 4145}, {Kind: Step, Target: 4147}}},                                                         // 4146 noAckParallel
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 605}}},                                                                                      // 4147 noAckParallel
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 4150, Callee: 304}}},                                                                        // 4148 noAckSequential
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 4151, Set: 288}}},                                                                         // 4149 noAckSequential
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 4149}, {Kind: Step, Target: 4151}}},                                                         // 4150 noAckSequential
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 607}}},                                                                                      // 4151 noAckSequential
+	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 4156, Set: 353}}},                                                                         // 4152 noAck
+	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 4154, Set: 354}}},                                                                         // 4153 noAck
+	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 4156, Set: 287}}},                                                                         // 4154 noAck
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 4152}, {Kind: Step, Target: 4153}}},                                                         // 4155 noAck
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 609}}},                                                                                      // 4156 noAck
+	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 4158, Set: 33}}},                                                                          // 4157 quiesce
+	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 4159, Set: 355}}},                                                                         // 4158 quiesce
+	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 4160, Callee: 306}}},                                                                        // 4159 quiesce
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 611}}},                                                                                      // 4160 quiesce
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4178, Set: 356}}},                                                                         // 4161 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4163, Set: 357}}},                                                                         // 4162 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4164, Set: 86}}},                                                                          // 4163 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4165, Set: 269}}},                                                                         // 4164 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 4170, Callee: 166}}},                                                                        // 4165 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4167, Set: 33}}},                                                                          // 4166 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4168, Set: 358}}},                                                                         // 4167 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4169, Set: 53}}},                                                                          // 4168 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4171, Set: 359}}},                                                                         // 4169 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 4166}, {Kind: Step, Target: 4171}}},                                                         // 4170 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 4178}}},                                                                                     // 4171 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4178, Set: 53}}},                                                                          // 4172 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4174, Set: 360}}},                                                                         // 4173 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4175, Set: 285}}},                                                                         // 4174 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4176, Set: 361}}},                                                                         // 4175 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 4178, Callee: 164}}},                                                                        // 4176 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 4161}, {Kind: Step, Target: 4162}, {Kind: Step, Target: 4172}, {Kind: Step, Target: 4173}}}, // 4177 quiesceMode
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 613}}},                                                                                      // 4178 quiesceMode
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4180, Set: 362}}},                                                                         // 4179 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4199, Set: 334}}},                                                                         // 4180 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4182, Set: 363}}},                                                                         // 4181 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4199, Set: 339}}},                                                                         // 4182 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4184, Set: 147}}},                                                                         // 4183 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4199, Set: 364}}},                                                                         // 4184 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4186, Set: 142}}},                                                                         // 4185 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4199, Set: 365}}},                                                                         // 4186 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4188, Set: 145}}},                                                                         // 4187 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4199, Set: 344}}},                                                                         // 4188 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4190, Set: 149}}},                                                                         // 4189 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4199, Set: 366}}},                                                                         // 4190 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4192, Set: 110}}},                                                                         // 4191 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4199, Set: 367}}},                                                                         // 4192 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4194, Set: 111}}},                                                                         // 4193 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4199, Set: 368}}},                                                                         // 4194 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4196, Set: 75}}},                                                                          // 4195 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4199, Set: 369}}},                                                                         // 4196 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4199, Set: 107}}},                                                                         // 4197 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 4179}, {Kind: Step, Target: 4181}, {Kind: Step, Target: 4183}, {Kind: Step, Target: 4185}, {Kind: Step, Target: 4187}, {Kind: Step, Target: 4189}, {Kind: Step, Target: 4191}, {Kind: Step, Target: 4193}, {Kind: Step, Target: 4195}, {Kind: Step, Target: 4197}}}, // 4198 ingestorEntity
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 615}}},                                                          // 4199 ingestorEntity
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4202, Callee: 307}}},                                            // 4200 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4200}, {Kind: Step, Target: 4202}}},                             // 4201 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4203}}},                                                         // 4202 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 4204, Set: 176}}},                                             // 4203 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4205, Callee: 381}}},                                            // 4204 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4210, Callee: 309}}},                                            // 4205 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 4207, Set: 42}}},                                              // 4206 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4209, Callee: 309}}},                                            // 4207 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4206}}},                                                         // 4208 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4212}}},                                                         // 4209 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4208}, {Kind: Step, Target: 4211}}},                             // 4210 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 617}}},                                                          // 4211 alterIngestor
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4210}}},                                                         // 4212 alterIngestor
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4214, Set: 16}}},                                              // 4213 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4217, Set: 31}}},                                              // 4214 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4218, Callee: 270}}},                                            // 4215 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4218, Callee: 293}}},                                            // 4216 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4215}, {Kind: Step, Target: 4216}}},                             // 4217 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4252}}},                                                         // 4218 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4220, Set: 16}}},                                              // 4219 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4221, Set: 332}}},                                             // 4220 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4222, Set: 73}}},                                              // 4221 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4252, Callee: 373}}},                                            // 4222 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4224, Set: 16}}},                                              // 4223 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4252, Callee: 269}}},                                            // 4224 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4226, Set: 53}}},                                              // 4225 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4252, Set: 140}}},                                             // 4226 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4228, Set: 16}}},                                              // 4227 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4229, Set: 270}}},                                             // 4228 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4252, Callee: 182}}},                                            // 4229 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4231, Set: 53}}},                                              // 4230 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4232, Set: 270}}},                                             // 4231 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4252, Set: 199}}},                                             // 4232 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4234, Set: 296}}},                                             // 4233 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4235, Set: 297}}},                                             // 4234 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4252, Callee: 212}}},                                            // 4235 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4237, Set: 53}}},                                              // 4236 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4238, Set: 297}}},                                             // 4237 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4239, Set: 29}}},                                              // 4238 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4252, Callee: 380}}},                                            // 4239 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4241, Set: 16}}},                                              // 4240 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4242, Set: 293}}},                                             // 4241 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4246, Set: 290}}},                                             // 4242 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4247, Set: 291}}},                                             // 4243 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4247, Set: 292}}},                                             // 4244 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4247, Callee: 263}}},                                            // 4245 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4243}, {Kind: Step, Target: 4244}, {Kind: Step, Target: 4245}}}, // 4246 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4252}}},                                                         // 4247 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4249, Set: 16}}},                                              // 4248 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4250, Set: 355}}},                                             // 4249 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4252, Callee: 306}}},                                            // 4250 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4213}, {Kind: Step, Target: 4219}, {Kind: Step, Target: 4223}, {Kind: Step, Target: 4225}, {Kind: Step, Target: 4227}, {Kind: Step, Target: 4230}, {Kind: Step, Target: 4233}, {Kind: Step, Target: 4236}, {Kind: Step, Target: 4240}, {Kind: Step, Target: 4248}}}, // 4251 ingestorOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 619}}},                                                                                      // 4252 ingestorOperation
+	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 4254, Set: 180}}},                                                                         // 4253 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4255, Callee: 365}}},                                                                        // 4254 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 4256, Set: 31}}},                                                                          // 4255 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4258, Callee: 178}}},                                                                        // 4256 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4259, Callee: 311}}},                                                                        // 4257 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4257}, {Kind: Step, Target: 4259}}},                                                         // 4258 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4263}}},                                                                                     // 4259 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4262, Callee: 184}}},                                                                        // 4260 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4260}}},                                                                                     // 4261 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4265}}},                                                                                     // 4262 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4261}, {Kind: Step, Target: 4264}}},                                                         // 4263 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4266}}},                                                                                     // 4264 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4263}}},                                                                                     // 4265 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 4267, Set: 29}}},                                                                          // 4266 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4269, Callee: 312}}},                                                                        // 4267 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4270, Callee: 195}}},                                                                        // 4268 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4268}, {Kind: Step, Target: 4270}}},                                                         // 4269 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4272}}},                                                                                     // 4270 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4273, Callee: 200}}},                                                                        // 4271 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4271}, {Kind: Step, Target: 4273}}},                                                         // 4272 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4275}}},                                                                                     // 4273 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4276, Callee: 202}}},                                                                        // 4274 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4274}, {Kind: Step, Target: 4276}}},                                                         // 4275 createEmitter
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 621}}},                                                                                      // 4276 createEmitter
+	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4278, Set: 131}}},                                                                         // 4277 perPartition
+	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4279, Set: 370}}},                                                                         // 4278 perPartition
+	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4280, Set: 371}}},                                                                         // 4279 perPartition
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 623}}},                                                                                      // 4280 perPartition
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4282, Callee: 314}}},                                                                        // 4281 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4283, Callee: 313}}},                                                                        // 4282 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4284, Callee: 187}}},                                                                        // 4283 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4308}}},                                                                                     // 4284 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4288, Callee: 334}}},                                                                        // 4285 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Accept, Target: 4287, Set: 61}}},                                                                          // 4286 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4289, Callee: 354}}},                                                                        // 4287 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4286}, {Kind: Step, Target: 4289}}},                                                         // 4288 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4291}}},                                                                                     // 4289 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4292, Callee: 182}}},                                                                        // 4290 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4290}, {Kind: Step, Target: 4292}}},                                                         // 4291 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4308}}},                                                                                     // 4292 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4297, Callee: 352}}},                                                                        // 4293 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4298, Callee: 313}}},                                                                        // 4294 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Accept, Target: 4296, Set: 78}}},                                                                          // 4295 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Accept, Target: 4298, Set: 372}}},                                                                         // 4296 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4294}, {Kind: Step, Target: 4295}}},                                                         // 4297 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4299}}},                                                                                     // 4298 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4301, Callee: 187}}},                                                                        // 4299 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4302, Callee: 356}}},                                                                        // 4300 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4300}, {Kind: Step, Target: 4302}}},                                                         // 4301 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4308}}},                                                                                     // 4302 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4304, Callee: 355}}},                                                                        // 4303 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4305, Callee: 187}}},                                                                        // 4304 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4306, Callee: 356}}},                                                                        // 4305 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4308}}},                                                                                     // 4306 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4281}, {Kind: Step, Target: 4285}, {Kind: Step, Target: 4293}, {Kind: Step, Target: 4303}}}, // 4307 emitTarget
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 625}}},                                                                                      // 4308 emitTarget
+	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4317, Set: 88}}},                                                                          // 4309 emitEncoding
+	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4311, Set: 73}}},                                                                          // 4310 emitEncoding
+	{Rule: 313, Edges: []Edge{{Kind: Call, Target: 4318, Callee: 373}}},                                                                        // 4311 emitEncoding
+	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4315, Set: 68}}},                                                                          // 4312 emitEncoding
+	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4314, Set: 64}}},                                                                          // 4313 emitEncoding
+	{Rule: 313, Edges: []Edge{{Kind: Call, Target: 4316, Callee: 368}}},                                                                        // 4314 emitEncoding
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4313}, {Kind: Step, Target: 4316}}},                                                         // 4315 emitEncoding
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4318}}},                                                                                     // 4316 emitEncoding
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4310}, {Kind: Step, Target: 4312}}},                                                         // 4317 emitEncoding
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 627}}},                                                                                      // 4318 emitEncoding
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 315}}},                                                                        // 4319 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 316}}},                                                                        // 4320 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 317}}},                                                                        // 4321 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 318}}},                                                                        // 4322 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 319}}},                                                                        // 4323 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 320}}},                                                                        // 4324 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 321}}},                                                                        // 4325 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 322}}},                                                                        // 4326 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 323}}},                                                                        // 4327 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 327}}},                                                                        // 4328 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 328}}},                                                                        // 4329 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4332, Callee: 343}}},                                                                        // 4330 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 4319}, {Kind: Step, Target: 4320}, {Kind: Step, Target: 4321}, {Kind: Step, Target: 4322}, {Kind: Step, Target: 4323}, {Kind: Step, Target: 4324}, {Kind: Step, Target: 4325}, {Kind: Step, Target: 4326}, {Kind: Step, Target: 4327}, {Kind: Step, Target: 4328}, {Kind: Step, Target: 4329}, {Kind: Step, Target: 4330}}}, // 4331 codecSink
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 629}}},                                                          // 4332 codecSink
+	{Rule: 315, Edges: []Edge{{Kind: Accept, Target: 4334, Set: 141}}},                                             // 4333 kafkaSink
+	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 4335, Callee: 375}}},                                            // 4334 kafkaSink
+	{Rule: 315, Edges: []Edge{{Kind: Accept, Target: 4336, Set: 334}}},                                             // 4335 kafkaSink
+	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 4339, Callee: 168}}},                                            // 4336 kafkaSink
+	{Rule: 315, Edges: []Edge{{Kind: Accept, Target: 4338, Set: 61}}},                                              // 4337 kafkaSink
+	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 4340, Callee: 331}}},                                            // 4338 kafkaSink
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 4337}, {Kind: Step, Target: 4340}}},                             // 4339 kafkaSink
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 631}}},                                                          // 4340 kafkaSink
+	{Rule: 316, Edges: []Edge{{Kind: Accept, Target: 4342, Set: 142}}},                                             // 4341 natsSink
+	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 4343, Callee: 375}}},                                            // 4342 natsSink
+	{Rule: 316, Edges: []Edge{{Kind: Accept, Target: 4344, Set: 338}}},                                             // 4343 natsSink
+	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 4345, Callee: 168}}},                                            // 4344 natsSink
+	{Rule: 316, Edges: []Edge{{Kind: Accept, Target: 4346, Set: 61}}},                                              // 4345 natsSink
+	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 4347, Callee: 333}}},                                            // 4346 natsSink
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 633}}},                                                          // 4347 natsSink
+	{Rule: 317, Edges: []Edge{{Kind: Accept, Target: 4349, Set: 143}}},                                             // 4348 pulsarSink
+	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4350, Callee: 375}}},                                            // 4349 pulsarSink
+	{Rule: 317, Edges: []Edge{{Kind: Accept, Target: 4351, Set: 334}}},                                             // 4350 pulsarSink
+	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4354, Callee: 168}}},                                            // 4351 pulsarSink
+	{Rule: 317, Edges: []Edge{{Kind: Accept, Target: 4353, Set: 61}}},                                              // 4352 pulsarSink
+	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4355, Callee: 331}}},                                            // 4353 pulsarSink
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4352}, {Kind: Step, Target: 4355}}},                             // 4354 pulsarSink
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 635}}},                                                          // 4355 pulsarSink
+	{Rule: 318, Edges: []Edge{{Kind: Accept, Target: 4357, Set: 146}}},                                             // 4356 rabbitmqSink
+	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 4358, Callee: 375}}},                                            // 4357 rabbitmqSink
+	{Rule: 318, Edges: []Edge{{Kind: Accept, Target: 4359, Set: 339}}},                                             // 4358 rabbitmqSink
+	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 4362, Callee: 168}}},                                            // 4359 rabbitmqSink
+	{Rule: 318, Edges: []Edge{{Kind: Accept, Target: 4361, Set: 61}}},                                              // 4360 rabbitmqSink
+	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 4363, Callee: 331}}},                                            // 4361 rabbitmqSink
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 4360}, {Kind: Step, Target: 4363}}},                             // 4362 rabbitmqSink
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 637}}},                                                          // 4363 rabbitmqSink
+	{Rule: 319, Edges: []Edge{{Kind: Accept, Target: 4365, Set: 147}}},                                             // 4364 redisSink
+	{Rule: 319, Edges: []Edge{{Kind: Accept, Target: 4366, Set: 345}}},                                             // 4365 redisSink
+	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4367, Callee: 375}}},                                            // 4366 redisSink
+	{Rule: 319, Edges: []Edge{{Kind: Accept, Target: 4368, Set: 346}}},                                             // 4367 redisSink
+	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4371, Callee: 168}}},                                            // 4368 redisSink
+	{Rule: 319, Edges: []Edge{{Kind: Accept, Target: 4370, Set: 61}}},                                              // 4369 redisSink
+	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4372, Callee: 329}}},                                            // 4370 redisSink
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 4369}, {Kind: Step, Target: 4372}}},                             // 4371 redisSink
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 639}}},                                                          // 4372 redisSink
+	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4374, Set: 147}}},                                             // 4373 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4375, Set: 348}}},                                             // 4374 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4376, Callee: 375}}},                                            // 4375 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4377, Set: 163}}},                                             // 4376 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4379, Callee: 168}}},                                            // 4377 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4380, Callee: 288}}},                                            // 4378 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4378}, {Kind: Step, Target: 4380}}},                             // 4379 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4384}}},                                                         // 4380 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4382, Set: 373}}},                                             // 4381 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4383, Set: 138}}},                                             // 4382 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4385, Callee: 162}}},                                            // 4383 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4381}, {Kind: Step, Target: 4385}}},                             // 4384 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4388}}},                                                         // 4385 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4387, Set: 61}}},                                              // 4386 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4389, Callee: 331}}},                                            // 4387 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4386}, {Kind: Step, Target: 4389}}},                             // 4388 redisStreamSink
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 641}}},                                                          // 4389 redisStreamSink
+	{Rule: 321, Edges: []Edge{{Kind: Accept, Target: 4391, Set: 148}}},                                             // 4390 mqttSink
+	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4392, Callee: 375}}},                                            // 4391 mqttSink
+	{Rule: 321, Edges: []Edge{{Kind: Accept, Target: 4393, Set: 334}}},                                             // 4392 mqttSink
+	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4396, Callee: 168}}},                                            // 4393 mqttSink
+	{Rule: 321, Edges: []Edge{{Kind: Accept, Target: 4395, Set: 61}}},                                              // 4394 mqttSink
+	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4397, Callee: 332}}},                                            // 4395 mqttSink
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 4394}, {Kind: Step, Target: 4397}}},                             // 4396 mqttSink
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 643}}},                                                          // 4397 mqttSink
+	{Rule: 322, Edges: []Edge{{Kind: Accept, Target: 4399, Set: 149}}},                                             // 4398 zeromqSink
+	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4402, Callee: 375}}},                                            // 4399 zeromqSink
+	{Rule: 322, Edges: []Edge{{Kind: Accept, Target: 4401, Set: 61}}},                                              // 4400 zeromqSink
+	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4403, Callee: 329}}},                                            // 4401 zeromqSink
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4400}, {Kind: Step, Target: 4403}}},                             // 4402 zeromqSink
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 645}}},                                                          // 4403 zeromqSink
+	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4405, Set: 150}}},                                             // 4404 sqsSink
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4406, Callee: 375}}},                                            // 4405 sqsSink
+	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4407, Set: 339}}},                                             // 4406 sqsSink
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4409, Callee: 326}}},                                            // 4407 sqsSink
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4410, Callee: 324}}},                                            // 4408 sqsSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4408}, {Kind: Step, Target: 4410}}},                             // 4409 sqsSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4411}}},                                                         // 4410 sqsSink
+	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4412, Set: 61}}},                                              // 4411 sqsSink
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4413, Callee: 325}}},                                            // 4412 sqsSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 647}}},                                                          // 4413 sqsSink
+	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4415, Set: 374}}},                                             // 4414 fifoGroup
+	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4419, Set: 306}}},                                             // 4415 fifoGroup
+	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4417, Set: 31}}},                                              // 4416 fifoGroup
+	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4420, Set: 128}}},                                             // 4417 fifoGroup
+	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4420, Callee: 138}}},                                            // 4418 fifoGroup
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4416}, {Kind: Step, Target: 4418}}},                             // 4419 fifoGroup
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 649}}},                                                          // 4420 fifoGroup
+	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4423, Set: 375}}},                                             // 4421 sqsSinkMode
+	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4424, Callee: 196}}},                                            // 4422 sqsSinkMode
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4422}, {Kind: Step, Target: 4424}}},                             // 4423 sqsSinkMode
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 651}}},                                                          // 4424 sqsSinkMode
+	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4430, Callee: 174}}},                                            // 4425 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4427, Set: 264}}},                                             // 4426 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4429, Callee: 174}}},                                            // 4427 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4426}}},                                                         // 4428 sqsQueue
 	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4432}}},                                                         // 4429 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4432, Set: 21}}},                                              // 4430 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4418}, {Kind: Step, Target: 4430}}},                             // 4431 sqsQueue
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 653}}},                                                          // 4432 sqsQueue
-	{Rule: 327, Edges: []Edge{{Kind: Accept, Target: 4434, Set: 144}}},                                             // 4433 sentrySink
-	{Rule: 327, Edges: []Edge{{Kind: Call, Target: 4437, Callee: 375}}},                                            // 4434 sentrySink
-	{Rule: 327, Edges: []Edge{{Kind: Accept, Target: 4436, Set: 61}}},                                              // 4435 sentrySink
-	{Rule: 327, Edges: []Edge{{Kind: Call, Target: 4438, Callee: 354}}},                                            // 4436 sentrySink
-	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 4435}, {Kind: Step, Target: 4438}}},                             // 4437 sentrySink
-	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 655}}},                                                          // 4438 sentrySink
-	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4440, Set: 75}}},                                              // 4439 syslogSink
-	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 4443, Callee: 375}}},                                            // 4440 syslogSink
-	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4442, Set: 61}}},                                              // 4441 syslogSink
-	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 4444, Callee: 329}}},                                            // 4442 syslogSink
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4441}, {Kind: Step, Target: 4444}}},                             // 4443 syslogSink
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 657}}},                                                          // 4444 syslogSink
-	{Rule: 329, Edges: []Edge{{Kind: Call, Target: 4447, Callee: 304}}},                                            // 4445 noAckMode
-	{Rule: 329, Edges: []Edge{{Kind: Call, Target: 4448, Callee: 196}}},                                            // 4446 noAckMode
-	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 4446}, {Kind: Step, Target: 4448}}},                             // 4447 noAckMode
-	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 659}}},                                                          // 4448 noAckMode
-	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4451, Set: 287}}},                                             // 4449 ackMode
-	{Rule: 330, Edges: []Edge{{Kind: Call, Target: 4452, Callee: 198}}},                                            // 4450 ackMode
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4450}, {Kind: Step, Target: 4452}}},                             // 4451 ackMode
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4454}}},                                                         // 4452 ackMode
-	{Rule: 330, Edges: []Edge{{Kind: Call, Target: 4455, Callee: 197}}},                                            // 4453 ackMode
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4453}, {Kind: Step, Target: 4455}}},                             // 4454 ackMode
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4457}}},                                                         // 4455 ackMode
-	{Rule: 330, Edges: []Edge{{Kind: Call, Target: 4458, Callee: 196}}},                                            // 4456 ackMode
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4456}, {Kind: Step, Target: 4458}}},                             // 4457 ackMode
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 661}}},                                                          // 4458 ackMode
-	{Rule: 331, Edges: []Edge{{Kind: Call, Target: 4462, Callee: 329}}},                                            // 4459 brokerMode
-	{Rule: 331, Edges: []Edge{{Kind: Call, Target: 4462, Callee: 330}}},                                            // 4460 brokerMode
-	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 4459}, {Kind: Step, Target: 4460}}},                             // 4461 brokerMode
-	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 663}}},                                                          // 4462 brokerMode
-	{Rule: 332, Edges: []Edge{{Kind: Accept, Target: 4464, Set: 351}}},                                             // 4463 mqttSinkMode
-	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4467, Callee: 163}}},                                            // 4464 mqttSinkMode
-	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4468, Callee: 196}}},                                            // 4465 mqttSinkMode
-	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4468, Callee: 330}}},                                            // 4466 mqttSinkMode
-	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 4465}, {Kind: Step, Target: 4466}, {Kind: Step, Target: 4468}}}, // 4467 mqttSinkMode
-	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 665}}},                                                          // 4468 mqttSinkMode
-	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4473, Callee: 329}}},                                            // 4469 natsSinkMode
-	{Rule: 333, Edges: []Edge{{Kind: Accept, Target: 4471, Set: 347}}},                                             // 4470 natsSinkMode
-	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4473, Callee: 330}}},                                            // 4471 natsSinkMode
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4469}, {Kind: Step, Target: 4470}}},                             // 4472 natsSinkMode
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 667}}},                                                          // 4473 natsSinkMode
-	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4481, Callee: 335}}},                                            // 4474 rowSink
-	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4481, Callee: 336}}},                                            // 4475 rowSink
-	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4481, Callee: 337}}},                                            // 4476 rowSink
-	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4481, Callee: 338}}},                                            // 4477 rowSink
-	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4481, Callee: 339}}},                                            // 4478 rowSink
-	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4481, Callee: 342}}},                                            // 4479 rowSink
-	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 4474}, {Kind: Step, Target: 4475}, {Kind: Step, Target: 4476}, {Kind: Step, Target: 4477}, {Kind: Step, Target: 4478}, {Kind: Step, Target: 4479}}}, // 4480 rowSink
-	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 669}}},                                                                                      // 4481 rowSink
-	{Rule: 335, Edges: []Edge{{Kind: Accept, Target: 4483, Set: 155}}},                                                                         // 4482 clickhouseSink
-	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4484, Callee: 375}}},                                                                        // 4483 clickhouseSink
-	{Rule: 335, Edges: []Edge{{Kind: Accept, Target: 4485, Set: 376}}},                                                                         // 4484 clickhouseSink
-	{Rule: 335, Edges: []Edge{{Kind: Accept, Target: 4486, Set: 29}}},                                                                          // 4485 clickhouseSink
-	{Rule: 335, Edges: []Edge{{Kind: Accept, Target: 4487, Set: 377}}},                                                                         // 4486 clickhouseSink
-	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4489, Callee: 168}}},                                                                        // 4487 clickhouseSink
-	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4490, Callee: 347}}},                                                                        // 4488 clickhouseSink
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4488}, {Kind: Step, Target: 4490}}},                                                         // 4489 clickhouseSink
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4492}}},                                                                                     // 4490 clickhouseSink
-	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4493, Callee: 350}}},                                                                        // 4491 clickhouseSink
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4491}, {Kind: Step, Target: 4493}}},                                                         // 4492 clickhouseSink
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 671}}},                                                                                      // 4493 clickhouseSink
-	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4495, Set: 156}}},                                                                         // 4494 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4496, Callee: 375}}},                                                                        // 4495 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4497, Set: 376}}},                                                                         // 4496 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4498, Set: 29}}},                                                                          // 4497 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4499, Set: 377}}},                                                                         // 4498 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4501, Callee: 168}}},                                                                        // 4499 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4502, Callee: 347}}},                                                                        // 4500 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4500}, {Kind: Step, Target: 4502}}},                                                         // 4501 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4509}}},                                                                                     // 4502 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4504, Set: 33}}},                                                                          // 4503 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4506, Set: 378}}},                                                                         // 4504 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4507, Callee: 349}}},                                                                        // 4505 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4505}, {Kind: Step, Target: 4507}}},                                                         // 4506 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4508}}},                                                                                     // 4507 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4510, Callee: 340}}},                                                                        // 4508 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4503}, {Kind: Step, Target: 4510}}},                                                         // 4509 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4512}}},                                                                                     // 4510 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4513, Callee: 350}}},                                                                        // 4511 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4511}, {Kind: Step, Target: 4513}}},                                                         // 4512 postgresSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 673}}},                                                                                      // 4513 postgresSink
-	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4515, Set: 157}}},                                                                         // 4514 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4516, Callee: 375}}},                                                                        // 4515 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4517, Set: 376}}},                                                                         // 4516 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4518, Set: 29}}},                                                                          // 4517 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4519, Set: 377}}},                                                                         // 4518 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4521, Callee: 168}}},                                                                        // 4519 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4522, Callee: 347}}},                                                                        // 4520 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4520}, {Kind: Step, Target: 4522}}},                                                         // 4521 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4526}}},                                                                                     // 4522 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4524, Set: 33}}},                                                                          // 4523 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4525, Set: 378}}},                                                                         // 4524 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4527, Callee: 340}}},                                                                        // 4525 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4523}, {Kind: Step, Target: 4527}}},                                                         // 4526 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4529}}},                                                                                     // 4527 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4530, Callee: 350}}},                                                                        // 4528 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4528}, {Kind: Step, Target: 4530}}},                                                         // 4529 mysqlSink
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 675}}},                                                                                      // 4530 mysqlSink
-	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4532, Set: 158}}},                                                                         // 4531 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4533, Callee: 375}}},                                                                        // 4532 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4534, Set: 376}}},                                                                         // 4533 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4535, Set: 29}}},                                                                          // 4534 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4536, Set: 379}}},                                                                         // 4535 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4538, Callee: 168}}},                                                                        // 4536 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4539, Callee: 347}}},                                                                        // 4537 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4537}, {Kind: Step, Target: 4539}}},                                                         // 4538 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4545}}},                                                                                     // 4539 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4541, Set: 33}}},                                                                          // 4540 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4542, Set: 378}}},                                                                         // 4541 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4543, Callee: 349}}},                                                                        // 4542 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4544, Callee: 340}}},                                                                        // 4543 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4546}}},                                                                                     // 4544 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4540}, {Kind: Step, Target: 4546}}},                                                         // 4545 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4548}}},                                                                                     // 4546 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4549, Callee: 350}}},                                                                        // 4547 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4547}, {Kind: Step, Target: 4549}}},                                                         // 4548 mongodbSink
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 677}}},                                                                                      // 4549 mongodbSink
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4551, Set: 380}}},                                                                         // 4550 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4552, Set: 33}}},                                                                          // 4551 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4553, Set: 381}}},                                                                         // 4552 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4554, Callee: 375}}},                                                                        // 4553 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4555, Set: 377}}},                                                                         // 4554 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4557, Callee: 168}}},                                                                        // 4555 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4558, Callee: 347}}},                                                                        // 4556 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4556}, {Kind: Step, Target: 4558}}},                                                         // 4557 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4559}}},                                                                                     // 4558 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4560, Set: 382}}},                                                                         // 4559 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4561, Set: 21}}},                                                                          // 4560 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4562, Set: 383}}},                                                                         // 4561 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4563, Callee: 375}}},                                                                        // 4562 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4564, Callee: 351}}},                                                                        // 4563 icebergSink
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 679}}},                                                                                      // 4564 icebergSink
-	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4576, Set: 384}}},                                                                         // 4565 conflictAction
-	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4577, Set: 385}}},                                                                         // 4566 conflictAction
-	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4571, Set: 386}}},                                                                         // 4567 conflictAction
-	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4569, Set: 247}}},                                                                         // 4568 conflictAction
-	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4570, Set: 387}}},                                                                         // 4569 conflictAction
-	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4572, Set: 21}}},                                                                          // 4570 conflictAction
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4568}, {Kind: Step, Target: 4572}}},                                                         // 4571 conflictAction
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4574}}},                                                                                     // 4572 conflictAction
-	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4575, Callee: 341}}},                                                                        // 4573 conflictAction
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4573}, {Kind: Step, Target: 4575}}},                                                         // 4574 conflictAction
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4577}}},                                                                                     // 4575 conflictAction
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4566}, {Kind: Step, Target: 4567}}},                                                         // 4576 conflictAction
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 681}}},                                                                                      // 4577 conflictAction
-	{Rule: 341, Edges: []Edge{{Kind: Accept, Target: 4579, Set: 231}}},                                                                         // 4578 conflictDelete
-	{Rule: 341, Edges: []Edge{{Kind: Accept, Target: 4580, Set: 175}}},                                                                         // 4579 conflictDelete
-	{Rule: 341, Edges: []Edge{{Kind: Accept, Target: 4581, Set: 252}}},                                                                         // 4580 conflictDelete
-	{Rule: 341, Edges: []Edge{{Kind: Call, Target: 4582, Callee: 138}}},                                                                        // 4581 conflictDelete
-	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 683}}},                                                                                      // 4582 conflictDelete
-	{Rule: 342, Edges: []Edge{{Kind: Accept, Target: 4584, Set: 388}}},                                                                         // 4583 parquetSink
-	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4586, Callee: 344}}},                                                                        // 4584 parquetSink
-	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4587, Callee: 347}}},                                                                        // 4585 parquetSink
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4585}, {Kind: Step, Target: 4587}}},                                                         // 4586 parquetSink
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4589}}},                                                                                     // 4587 parquetSink
-	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4590, Callee: 345}}},                                                                        // 4588 parquetSink
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4588}, {Kind: Step, Target: 4590}}},                                                         // 4589 parquetSink
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4592}}},                                                                                     // 4590 parquetSink
-	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4593, Callee: 346}}},                                                                        // 4591 parquetSink
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4591}, {Kind: Step, Target: 4593}}},                                                         // 4592 parquetSink
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4594}}},                                                                                     // 4593 parquetSink
-	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4595, Callee: 351}}},                                                                        // 4594 parquetSink
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 685}}},                                                                                      // 4595 parquetSink
-	{Rule: 343, Edges: []Edge{{Kind: Accept, Target: 4597, Set: 389}}},                                                                         // 4596 linesSink
-	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4599, Callee: 344}}},                                                                        // 4597 linesSink
-	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4600, Callee: 345}}},                                                                        // 4598 linesSink
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4598}, {Kind: Step, Target: 4600}}},                                                         // 4599 linesSink
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4602}}},                                                                                     // 4600 linesSink
-	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4603, Callee: 346}}},                                                                        // 4601 linesSink
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4601}, {Kind: Step, Target: 4603}}},                                                         // 4602 linesSink
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4604}}},                                                                                     // 4603 linesSink
-	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4607, Callee: 351}}},                                                                        // 4604 linesSink
-	{Rule: 343, Edges: []Edge{{Kind: Accept, Target: 4606, Set: 61}}},                                                                          // 4605 linesSink
-	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4608, Callee: 354}}},                                                                        // 4606 linesSink
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4605}, {Kind: Step, Target: 4608}}},                                                         // 4607 linesSink
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 687}}},                                                                                      // 4608 linesSink
-	{Rule: 344, Edges: []Edge{{Kind: Accept, Target: 4610, Set: 33}}},                                                                          // 4609 objectPlace
-	{Rule: 344, Edges: []Edge{{Kind: Accept, Target: 4611, Set: 390}}},                                                                         // 4610 objectPlace
-	{Rule: 344, Edges: []Edge{{Kind: Call, Target: 4612, Callee: 375}}},                                                                        // 4611 objectPlace
-	{Rule: 344, Edges: []Edge{{Kind: Accept, Target: 4613, Set: 382}}},                                                                         // 4612 objectPlace
-	{Rule: 344, Edges: []Edge{{Kind: Accept, Target: 4614, Set: 21}}},                                                                          // 4613 objectPlace
-	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 689}}},                                                                                      // 4614 objectPlace
-	{Rule: 345, Edges: []Edge{{Kind: Accept, Target: 4616, Set: 371}}},                                                                         // 4615 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Accept, Target: 4617, Set: 139}}},                                                                         // 4616 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Accept, Target: 4618, Set: 266}}},                                                                         // 4617 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Call, Target: 4623, Callee: 348}}},                                                                        // 4618 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Accept, Target: 4620, Set: 42}}},                                                                          // 4619 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Call, Target: 4622, Callee: 348}}},                                                                        // 4620 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4619}}},                                                                                     // 4621 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4625}}},                                                                                     // 4622 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4621}, {Kind: Step, Target: 4624}}},                                                         // 4623 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4627}}},                                                                                     // 4624 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4623}}},                                                                                     // 4625 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Accept, Target: 4628, Set: 42}}},                                                                          // 4626 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4626}, {Kind: Step, Target: 4628}}},                                                         // 4627 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4629}}},                                                                                     // 4628 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Accept, Target: 4630, Set: 267}}},                                                                         // 4629 partitionBy
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 691}}},                                                                                      // 4630 partitionBy
-	{Rule: 346, Edges: []Edge{{Kind: Accept, Target: 4632, Set: 391}}},                                                                         // 4631 compression
-	{Rule: 346, Edges: []Edge{{Kind: Accept, Target: 4633, Set: 392}}},                                                                         // 4632 compression
-	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 693}}},                                                                                      // 4633 compression
-	{Rule: 347, Edges: []Edge{{Kind: Accept, Target: 4635, Set: 330}}},                                                                         // 4634 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Accept, Target: 4636, Set: 266}}},                                                                         // 4635 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Call, Target: 4641, Callee: 348}}},                                                                        // 4636 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Accept, Target: 4638, Set: 42}}},                                                                          // 4637 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Call, Target: 4640, Callee: 348}}},                                                                        // 4638 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4637}}},                                                                                     // 4639 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4643}}},                                                                                     // 4640 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4639}, {Kind: Step, Target: 4642}}},                                                         // 4641 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4645}}},                                                                                     // 4642 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4641}}},                                                                                     // 4643 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Accept, Target: 4646, Set: 42}}},                                                                          // 4644 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4644}, {Kind: Step, Target: 4646}}},                                                         // 4645 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4647}}},                                                                                     // 4646 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Accept, Target: 4648, Set: 267}}},                                                                         // 4647 valuesMap
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 695}}},                                                                                      // 4648 valuesMap
-	{Rule: 348, Edges: []Edge{{Kind: Accept, Target: 4650, Set: 21}}},                                                                          // 4649 valueItem
-	{Rule: 348, Edges: []Edge{{Kind: Accept, Target: 4651, Set: 200}}},                                                                         // 4650 valueItem
-	{Rule: 348, Edges: []Edge{{Kind: Call, Target: 4652, Callee: 138}}},                                                                        // 4651 valueItem
-	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 697}}},                                                                                      // 4652 valueItem
-	{Rule: 349, Edges: []Edge{{Kind: Accept, Target: 4654, Set: 41}}},                                                                          // 4653 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Accept, Target: 4659, Set: 21}}},                                                                          // 4654 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Accept, Target: 4656, Set: 42}}},                                                                          // 4655 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Accept, Target: 4658, Set: 21}}},                                                                          // 4656 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4655}}},                                                                                     // 4657 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4661}}},                                                                                     // 4658 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4657}, {Kind: Step, Target: 4660}}},                                                         // 4659 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4663}}},                                                                                     // 4660 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4659}}},                                                                                     // 4661 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Accept, Target: 4664, Set: 42}}},                                                                          // 4662 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4662}, {Kind: Step, Target: 4664}}},                                                         // 4663 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4665}}},                                                                                     // 4664 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Accept, Target: 4666, Set: 43}}},                                                                          // 4665 conflictTarget
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 699}}},                                                                                      // 4666 conflictTarget
-	{Rule: 350, Edges: []Edge{{Kind: Accept, Target: 4668, Set: 6}}},                                                                           // 4667 maxBatch
-	{Rule: 350, Edges: []Edge{{Kind: Accept, Target: 4669, Set: 86}}},                                                                          // 4668 maxBatch
-	{Rule: 350, Edges: []Edge{{Kind: Accept, Target: 4670, Set: 173}}},                                                                         // 4669 maxBatch
-	{Rule: 350, Edges: []Edge{{Kind: Call, Target: 4671, Callee: 162}}},                                                                        // 4670 maxBatch
-	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 701}}},                                                                                      // 4671 maxBatch
-	{Rule: 351, Edges: []Edge{{Kind: Accept, Target: 4673, Set: 218}}},                                                                         // 4672 commitPolicy
-	{Rule: 351, Edges: []Edge{{Kind: Accept, Target: 4674, Set: 283}}},                                                                         // 4673 commitPolicy
-	{Rule: 351, Edges: []Edge{{Kind: Call, Target: 4675, Callee: 164}}},                                                                        // 4674 commitPolicy
-	{Rule: 351, Edges: []Edge{{Kind: Accept, Target: 4676, Set: 86}}},                                                                          // 4675 commitPolicy
-	{Rule: 351, Edges: []Edge{{Kind: Accept, Target: 4677, Set: 269}}},                                                                         // 4676 commitPolicy
-	{Rule: 351, Edges: []Edge{{Kind: Call, Target: 4678, Callee: 166}}},                                                                        // 4677 commitPolicy
-	{Rule: 351, Edges: []Edge{{Kind: Step, Target: 703}}},                                                                                      // 4678 commitPolicy
-	{Rule: 352, Edges: []Edge{{Kind: Accept, Target: 4680, Set: 110}}},                                                                         // 4679 httpSink
-	{Rule: 352, Edges: []Edge{{Kind: Call, Target: 4682, Callee: 375}}},                                                                        // 4680 httpSink
-	{Rule: 352, Edges: []Edge{{Kind: Call, Target: 4683, Callee: 353}}},                                                                        // 4681 httpSink
-	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 4681}, {Kind: Step, Target: 4683}}},                                                         // 4682 httpSink
-	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 4684}}},                                                                                     // 4683 httpSink
-	{Rule: 352, Edges: []Edge{{Kind: Accept, Target: 4685, Set: 63}}},                                                                          // 4684 httpSink
-	{Rule: 352, Edges: []Edge{{Kind: Call, Target: 4688, Callee: 138}}},                                                                        // 4685 httpSink
-	{Rule: 352, Edges: []Edge{{Kind: Accept, Target: 4687, Set: 61}}},                                                                          // 4686 httpSink
-	{Rule: 352, Edges: []Edge{{Kind: Call, Target: 4689, Callee: 354}}},                                                                        // 4687 httpSink
-	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 4686}, {Kind: Step, Target: 4689}}},                                                         // 4688 httpSink
-	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 705}}},                                                                                      // 4689 httpSink
-	{Rule: 353, Edges: []Edge{{Kind: Accept, Target: 4691, Set: 393}}},                                                                         // 4690 method
-	{Rule: 353, Edges: []Edge{{Kind: Call, Target: 4692, Callee: 138}}},                                                                        // 4691 method
-	{Rule: 353, Edges: []Edge{{Kind: Step, Target: 707}}},                                                                                      // 4692 method
-	{Rule: 354, Edges: []Edge{{Kind: Accept, Target: 4695, Set: 287}}},                                                                         // 4693 requestMode
-	{Rule: 354, Edges: []Edge{{Kind: Call, Target: 4696, Callee: 196}}},                                                                        // 4694 requestMode
-	{Rule: 354, Edges: []Edge{{Kind: Step, Target: 4694}, {Kind: Step, Target: 4696}}},                                                         // 4695 requestMode
-	{Rule: 354, Edges: []Edge{{Kind: Step, Target: 709}}},                                                                                      // 4696 requestMode
-	{Rule: 355, Edges: []Edge{{Kind: Accept, Target: 4698, Set: 107}}},                                                                         // 4697 clientSink
-	{Rule: 355, Edges: []Edge{{Kind: Accept, Target: 4699, Set: 40}}},                                                                          // 4698 clientSink
-	{Rule: 355, Edges: []Edge{{Kind: Call, Target: 4701, Callee: 369}}},                                                                        // 4699 clientSink
-	{Rule: 355, Edges: []Edge{{Kind: Call, Target: 4702, Callee: 294}}},                                                                        // 4700 clientSink
-	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 4700}, {Kind: Step, Target: 4702}}},                                                         // 4701 clientSink
-	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 4705}}},                                                                                     // 4702 clientSink
-	{Rule: 355, Edges: []Edge{{Kind: Accept, Target: 4704, Set: 61}}},                                                                          // 4703 clientSink
-	{Rule: 355, Edges: []Edge{{Kind: Call, Target: 4706, Callee: 330}}},                                                                        // 4704 clientSink
-	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 4703}, {Kind: Step, Target: 4706}}},                                                         // 4705 clientSink
-	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 711}}},                                                                                      // 4706 clientSink
-	{Rule: 356, Edges: []Edge{{Kind: Accept, Target: 4708, Set: 173}}},                                                                         // 4707 clientBatch
-	{Rule: 356, Edges: []Edge{{Kind: Accept, Target: 4709, Set: 86}}},                                                                          // 4708 clientBatch
-	{Rule: 356, Edges: []Edge{{Kind: Accept, Target: 4710, Set: 310}}},                                                                         // 4709 clientBatch
-	{Rule: 356, Edges: []Edge{{Kind: Call, Target: 4711, Callee: 162}}},                                                                        // 4710 clientBatch
-	{Rule: 356, Edges: []Edge{{Kind: Accept, Target: 4712, Set: 86}}},                                                                          // 4711 clientBatch
-	{Rule: 356, Edges: []Edge{{Kind: Accept, Target: 4713, Set: 269}}},                                                                         // 4712 clientBatch
-	{Rule: 356, Edges: []Edge{{Kind: Call, Target: 4714, Callee: 166}}},                                                                        // 4713 clientBatch
-	{Rule: 356, Edges: []Edge{{Kind: Step, Target: 713}}},                                                                                      // 4714 clientBatch
-	{Rule: 357, Edges: []Edge{{Kind: Accept, Target: 4716, Set: 180}}},                                                                         // 4715 alterEmitter
-	{Rule: 357, Edges: []Edge{{Kind: Call, Target: 4717, Callee: 391}}},                                                                        // 4716 alterEmitter
-	{Rule: 357, Edges: []Edge{{Kind: Call, Target: 4722, Callee: 358}}},                                                                        // 4717 alterEmitter
-	{Rule: 357, Edges: []Edge{{Kind: Accept, Target: 4719, Set: 42}}},                                                                          // 4718 alterEmitter
-	{Rule: 357, Edges: []Edge{{Kind: Call, Target: 4721, Callee: 358}}},                                                                        // 4719 alterEmitter
-	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4718}}},                                                                                     // 4720 alterEmitter
-	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4724}}},                                                                                     // 4721 alterEmitter
-	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4720}, {Kind: Step, Target: 4723}}},                                                         // 4722 alterEmitter
-	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4726}}},                                                                                     // 4723 alterEmitter
-	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4722}}},                                                                                     // 4724 alterEmitter
-	{Rule: 357, Edges: []Edge{{Kind: Accept, Target: 4727, Set: 394}}},                                                                         // 4725 alterEmitter
-	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4725}, {Kind: Step, Target: 4727}}},                                                         // 4726 alterEmitter
-	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 715}}},                                                                                      // 4727 alterEmitter
-	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4758, Callee: 218}}},                                                                        // 4728 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4730, Set: 16}}},                                                                          // 4729 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4739, Set: 29}}},                                                                          // 4730 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4740, Callee: 314}}},                                                                        // 4731 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4735, Callee: 334}}},                                                                        // 4732 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4734, Set: 61}}},                                                                          // 4733 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4736, Callee: 354}}},                                                                        // 4734 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4733}, {Kind: Step, Target: 4736}}},                                                         // 4735 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4740}}},                                                                                     // 4736 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4740, Callee: 352}}},                                                                        // 4737 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4740, Callee: 355}}},                                                                        // 4738 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4731}, {Kind: Step, Target: 4732}, {Kind: Step, Target: 4737}, {Kind: Step, Target: 4738}}}, // 4739 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4758}}},                                                                                     // 4740 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4742, Set: 16}}},                                                                          // 4741 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4743, Set: 61}}},                                                                          // 4742 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4758, Callee: 359}}},                                                                        // 4743 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4745, Set: 16}}},                                                                          // 4744 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4746, Set: 107}}},                                                                         // 4745 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4758, Callee: 375}}},                                                                        // 4746 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4748, Set: 16}}},                                                                          // 4747 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4749, Set: 88}}},                                                                          // 4748 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4750, Set: 73}}},                                                                          // 4749 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4758, Callee: 373}}},                                                                        // 4750 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4752, Set: 53}}},                                                                          // 4751 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4758, Set: 88}}},                                                                          // 4752 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4754, Set: 16}}},                                                                          // 4753 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4758, Callee: 195}}},                                                                        // 4754 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4756, Set: 16}}},                                                                          // 4755 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4758, Callee: 351}}},                                                                        // 4756 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4728}, {Kind: Step, Target: 4729}, {Kind: Step, Target: 4741}, {Kind: Step, Target: 4744}, {Kind: Step, Target: 4747}, {Kind: Step, Target: 4751}, {Kind: Step, Target: 4753}, {Kind: Step, Target: 4755}}}, // 4757 emitterOperation
-	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 717}}},                                                                                      // 4758 emitterOperation
-	{Rule: 359, Edges: []Edge{{Kind: Call, Target: 4765, Callee: 331}}},                                                                        // 4759 anySinkMode
-	{Rule: 359, Edges: []Edge{{Kind: Call, Target: 4765, Callee: 332}}},                                                                        // 4760 anySinkMode
-	{Rule: 359, Edges: []Edge{{Kind: Accept, Target: 4762, Set: 347}}},                                                                         // 4761 anySinkMode
-	{Rule: 359, Edges: []Edge{{Kind: Call, Target: 4765, Callee: 330}}},                                                                        // 4762 anySinkMode
-	{Rule: 359, Edges: []Edge{{Kind: Call, Target: 4765, Callee: 325}}},                                                                        // 4763 anySinkMode
-	{Rule: 359, Edges: []Edge{{Kind: Step, Target: 4759}, {Kind: Step, Target: 4760}, {Kind: Step, Target: 4761}, {Kind: Step, Target: 4763}}}, // 4764 anySinkMode
-	{Rule: 359, Edges: []Edge{{Kind: Step, Target: 719}}},                                                                                      // 4765 anySinkMode
-	{Rule: 360, Edges: []Edge{{Kind: Refuse, Target: 4767, Set: 395}}},                                                                         // 4766 word
-	{Rule: 360, Edges: []Edge{{Kind: Step, Target: 721}}},                                                                                      // 4767 word
-	{Rule: 361, Edges: []Edge{{Kind: Refuse, Target: 4769, Set: 395}}},                                                                         // 4768 name
-	{Rule: 361, Edges: []Edge{{Kind: Step, Target: 723}}},                                                                                      // 4769 name
-	{Rule: 362, Edges: []Edge{{Kind: Refuse, Target: 4771, Set: 396}}},                                                                         // 4770 relayName
-	{Rule: 362, Edges: []Edge{{Kind: Step, Target: 725}}},                                                                                      // 4771 relayName
-	{Rule: 363, Edges: []Edge{{Kind: Refuse, Target: 4773, Set: 397}}},                                                                         // 4772 ident
-	{Rule: 363, Edges: []Edge{{Kind: Step, Target: 727}}},                                                                                      // 4773 ident
-	{Rule: 364, Edges: []Edge{{Kind: Refuse, Target: 4775, Set: 398}}},                                                                         // 4774 instantWord
-	{Rule: 364, Edges: []Edge{{Kind: Step, Target: 729}}},                                                                                      // 4775 instantWord
-	{Rule: 365, Edges: []Edge{{Kind: Call, Target: 4777, Callee: 361}}},                                                                        // 4776 freshName
-	{Rule: 365, Edges: []Edge{{Kind: Step, Target: 731}}},                                                                                      // 4777 freshName
-	{Rule: 366, Edges: []Edge{{Kind: Call, Target: 4779, Callee: 362}}},                                                                        // 4778 freshRelay
-	{Rule: 366, Edges: []Edge{{Kind: Step, Target: 733}}},                                                                                      // 4779 freshRelay
-	{Rule: 367, Edges: []Edge{{Kind: Call, Target: 4781, Callee: 361}}},                                                                        // 4780 freshField
-	{Rule: 367, Edges: []Edge{{Kind: Step, Target: 735}}},                                                                                      // 4781 freshField
-	{Rule: 368, Edges: []Edge{{Kind: Call, Target: 4783, Callee: 361}}},                                                                        // 4782 field
-	{Rule: 368, Edges: []Edge{{Kind: Step, Target: 737}}},                                                                                      // 4783 field
-	{Rule: 369, Edges: []Edge{{Kind: Call, Target: 4785, Callee: 361}}},                                                                        // 4784 schemaRef
-	{Rule: 369, Edges: []Edge{{Kind: Step, Target: 739}}},                                                                                      // 4785 schemaRef
-	{Rule: 370, Edges: []Edge{{Kind: Call, Target: 4787, Callee: 361}}},                                                                        // 4786 jsonWireSchemaRef
-	{Rule: 370, Edges: []Edge{{Kind: Step, Target: 741}}},                                                                                      // 4787 jsonWireSchemaRef
-	{Rule: 371, Edges: []Edge{{Kind: Call, Target: 4789, Callee: 361}}},                                                                        // 4788 cborWireSchemaRef
-	{Rule: 371, Edges: []Edge{{Kind: Step, Target: 743}}},                                                                                      // 4789 cborWireSchemaRef
-	{Rule: 372, Edges: []Edge{{Kind: Call, Target: 4791, Callee: 361}}},                                                                        // 4790 avroWireSchemaRef
-	{Rule: 372, Edges: []Edge{{Kind: Step, Target: 745}}},                                                                                      // 4791 avroWireSchemaRef
-	{Rule: 373, Edges: []Edge{{Kind: Call, Target: 4793, Callee: 361}}},                                                                        // 4792 codecRef
-	{Rule: 373, Edges: []Edge{{Kind: Step, Target: 747}}},                                                                                      // 4793 codecRef
-	{Rule: 374, Edges: []Edge{{Kind: Call, Target: 4795, Callee: 361}}},                                                                        // 4794 resourceRef
-	{Rule: 374, Edges: []Edge{{Kind: Step, Target: 749}}},                                                                                      // 4795 resourceRef
-	{Rule: 375, Edges: []Edge{{Kind: Call, Target: 4797, Callee: 361}}},                                                                        // 4796 clientRef
-	{Rule: 375, Edges: []Edge{{Kind: Step, Target: 751}}},                                                                                      // 4797 clientRef
-	{Rule: 376, Edges: []Edge{{Kind: Call, Target: 4799, Callee: 361}}},                                                                        // 4798 vhostRef
-	{Rule: 376, Edges: []Edge{{Kind: Step, Target: 753}}},                                                                                      // 4799 vhostRef
-	{Rule: 377, Edges: []Edge{{Kind: Call, Target: 4801, Callee: 361}}},                                                                        // 4800 endpointRef
-	{Rule: 377, Edges: []Edge{{Kind: Step, Target: 755}}},                                                                                      // 4801 endpointRef
-	{Rule: 378, Edges: []Edge{{Kind: Call, Target: 4803, Callee: 361}}},                                                                        // 4802 signalingRef
-	{Rule: 378, Edges: []Edge{{Kind: Step, Target: 757}}},                                                                                      // 4803 signalingRef
-	{Rule: 379, Edges: []Edge{{Kind: Call, Target: 4805, Callee: 361}}},                                                                        // 4804 branchRef
-	{Rule: 379, Edges: []Edge{{Kind: Step, Target: 759}}},                                                                                      // 4805 branchRef
-	{Rule: 380, Edges: []Edge{{Kind: Call, Target: 4807, Callee: 362}}},                                                                        // 4806 relayRef
-	{Rule: 380, Edges: []Edge{{Kind: Step, Target: 761}}},                                                                                      // 4807 relayRef
-	{Rule: 381, Edges: []Edge{{Kind: Call, Target: 4809, Callee: 361}}},                                                                        // 4808 ingestorRef
-	{Rule: 381, Edges: []Edge{{Kind: Step, Target: 763}}},                                                                                      // 4809 ingestorRef
-	{Rule: 382, Edges: []Edge{{Kind: Call, Target: 4811, Callee: 361}}},                                                                        // 4810 reingestorRef
-	{Rule: 382, Edges: []Edge{{Kind: Step, Target: 765}}},                                                                                      // 4811 reingestorRef
-	{Rule: 383, Edges: []Edge{{Kind: Call, Target: 4813, Callee: 361}}},                                                                        // 4812 junctionRef
-	{Rule: 383, Edges: []Edge{{Kind: Step, Target: 767}}},                                                                                      // 4813 junctionRef
-	{Rule: 384, Edges: []Edge{{Kind: Call, Target: 4815, Callee: 361}}},                                                                        // 4814 deduplicatorRef
-	{Rule: 384, Edges: []Edge{{Kind: Step, Target: 769}}},                                                                                      // 4815 deduplicatorRef
-	{Rule: 385, Edges: []Edge{{Kind: Call, Target: 4817, Callee: 361}}},                                                                        // 4816 reordererRef
-	{Rule: 385, Edges: []Edge{{Kind: Step, Target: 771}}},                                                                                      // 4817 reordererRef
-	{Rule: 386, Edges: []Edge{{Kind: Call, Target: 4819, Callee: 361}}},                                                                        // 4818 windowRef
-	{Rule: 386, Edges: []Edge{{Kind: Step, Target: 773}}},                                                                                      // 4819 windowRef
-	{Rule: 387, Edges: []Edge{{Kind: Call, Target: 4821, Callee: 361}}},                                                                        // 4820 correlatorRef
-	{Rule: 387, Edges: []Edge{{Kind: Step, Target: 775}}},                                                                                      // 4821 correlatorRef
-	{Rule: 388, Edges: []Edge{{Kind: Call, Target: 4823, Callee: 361}}},                                                                        // 4822 inferencerRef
-	{Rule: 388, Edges: []Edge{{Kind: Step, Target: 777}}},                                                                                      // 4823 inferencerRef
-	{Rule: 389, Edges: []Edge{{Kind: Call, Target: 4825, Callee: 361}}},                                                                        // 4824 wasmRef
-	{Rule: 389, Edges: []Edge{{Kind: Step, Target: 779}}},                                                                                      // 4825 wasmRef
-	{Rule: 390, Edges: []Edge{{Kind: Call, Target: 4827, Callee: 361}}},                                                                        // 4826 generatorRef
-	{Rule: 390, Edges: []Edge{{Kind: Step, Target: 781}}},                                                                                      // 4827 generatorRef
-	{Rule: 391, Edges: []Edge{{Kind: Call, Target: 4829, Callee: 361}}},                                                                        // 4828 emitterRef
-	{Rule: 391, Edges: []Edge{{Kind: Step, Target: 783}}},                                                                                      // 4829 emitterRef
-	{Rule: 392, Edges: []Edge{{Kind: Call, Target: 4831, Callee: 361}}},                                                                        // 4830 placementRef
-	{Rule: 392, Edges: []Edge{{Kind: Step, Target: 785}}},                                                                                      // 4831 placementRef
-	{Rule: 393, Edges: []Edge{{Kind: Call, Target: 4833, Callee: 361}}},                                                                        // 4832 hashMapRef
-	{Rule: 393, Edges: []Edge{{Kind: Step, Target: 787}}},                                                                                      // 4833 hashMapRef
-	{Rule: 394, Edges: []Edge{{Kind: Call, Target: 4835, Callee: 361}}},                                                                        // 4834 udfRef
-	{Rule: 394, Edges: []Edge{{Kind: Step, Target: 789}}},                                                                                      // 4835 udfRef
-	{Rule: 395, Edges: []Edge{{Kind: Call, Target: 4837, Callee: 361}}},                                                                        // 4836 nodeMember
-	{Rule: 395, Edges: []Edge{{Kind: Step, Target: 791}}},                                                                                      // 4837 nodeMember
-	{Rule: 396, Edges: []Edge{{Kind: Call, Target: 4839, Callee: 361}}},                                                                        // 4838 domainRef
-	{Rule: 396, Edges: []Edge{{Kind: Step, Target: 793}}},                                                                                      // 4839 domainRef
-	{Rule: 397, Edges: []Edge{{Kind: Call, Target: 4841, Callee: 361}}},                                                                        // 4840 userRef
-	{Rule: 397, Edges: []Edge{{Kind: Step, Target: 795}}},                                                                                      // 4841 userRef
-	{Rule: 398, Edges: []Edge{{Kind: Call, Target: 4843, Callee: 361}}},                                                                        // 4842 tokenRef
-	{Rule: 398, Edges: []Edge{{Kind: Step, Target: 797}}},                                                                                      // 4843 tokenRef
-	{Rule: 399, Edges: []Edge{{Kind: Call, Target: 4845, Callee: 361}}},                                                                        // 4844 subscriptionRef
-	{Rule: 399, Edges: []Edge{{Kind: Step, Target: 799}}},                                                                                      // 4845 subscriptionRef
-	{Rule: 400, Edges: []Edge{{Kind: Call, Target: 4847, Callee: 172}}},                                                                        // 4846 nodeRef
-	{Rule: 400, Edges: []Edge{{Kind: Step, Target: 801}}},                                                                                      // 4847 nodeRef
-	{Rule: 400}, // 4848 nodeRef
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4428}, {Kind: Step, Target: 4431}}},                             // 4430 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4435}}},                                                         // 4431 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4430}}},                                                         // 4432 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4434, Set: 253}}},                                             // 4433 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4436, Set: 374}}},                                             // 4434 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4433}, {Kind: Step, Target: 4436}}},                             // 4435 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4439}}},                                                         // 4436 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4439, Set: 21}}},                                              // 4437 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4425}, {Kind: Step, Target: 4437}}},                             // 4438 sqsQueue
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 653}}},                                                          // 4439 sqsQueue
+	{Rule: 327, Edges: []Edge{{Kind: Accept, Target: 4441, Set: 144}}},                                             // 4440 sentrySink
+	{Rule: 327, Edges: []Edge{{Kind: Call, Target: 4444, Callee: 375}}},                                            // 4441 sentrySink
+	{Rule: 327, Edges: []Edge{{Kind: Accept, Target: 4443, Set: 61}}},                                              // 4442 sentrySink
+	{Rule: 327, Edges: []Edge{{Kind: Call, Target: 4445, Callee: 354}}},                                            // 4443 sentrySink
+	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 4442}, {Kind: Step, Target: 4445}}},                             // 4444 sentrySink
+	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 655}}},                                                          // 4445 sentrySink
+	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4447, Set: 75}}},                                              // 4446 syslogSink
+	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 4450, Callee: 375}}},                                            // 4447 syslogSink
+	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4449, Set: 61}}},                                              // 4448 syslogSink
+	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 4451, Callee: 329}}},                                            // 4449 syslogSink
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4448}, {Kind: Step, Target: 4451}}},                             // 4450 syslogSink
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 657}}},                                                          // 4451 syslogSink
+	{Rule: 329, Edges: []Edge{{Kind: Call, Target: 4454, Callee: 304}}},                                            // 4452 noAckMode
+	{Rule: 329, Edges: []Edge{{Kind: Call, Target: 4455, Callee: 196}}},                                            // 4453 noAckMode
+	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 4453}, {Kind: Step, Target: 4455}}},                             // 4454 noAckMode
+	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 659}}},                                                          // 4455 noAckMode
+	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4458, Set: 287}}},                                             // 4456 ackMode
+	{Rule: 330, Edges: []Edge{{Kind: Call, Target: 4459, Callee: 198}}},                                            // 4457 ackMode
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4457}, {Kind: Step, Target: 4459}}},                             // 4458 ackMode
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4461}}},                                                         // 4459 ackMode
+	{Rule: 330, Edges: []Edge{{Kind: Call, Target: 4462, Callee: 197}}},                                            // 4460 ackMode
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4460}, {Kind: Step, Target: 4462}}},                             // 4461 ackMode
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4464}}},                                                         // 4462 ackMode
+	{Rule: 330, Edges: []Edge{{Kind: Call, Target: 4465, Callee: 196}}},                                            // 4463 ackMode
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4463}, {Kind: Step, Target: 4465}}},                             // 4464 ackMode
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 661}}},                                                          // 4465 ackMode
+	{Rule: 331, Edges: []Edge{{Kind: Call, Target: 4469, Callee: 329}}},                                            // 4466 brokerMode
+	{Rule: 331, Edges: []Edge{{Kind: Call, Target: 4469, Callee: 330}}},                                            // 4467 brokerMode
+	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 4466}, {Kind: Step, Target: 4467}}},                             // 4468 brokerMode
+	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 663}}},                                                          // 4469 brokerMode
+	{Rule: 332, Edges: []Edge{{Kind: Accept, Target: 4471, Set: 351}}},                                             // 4470 mqttSinkMode
+	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4474, Callee: 163}}},                                            // 4471 mqttSinkMode
+	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4475, Callee: 196}}},                                            // 4472 mqttSinkMode
+	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4475, Callee: 330}}},                                            // 4473 mqttSinkMode
+	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 4472}, {Kind: Step, Target: 4473}, {Kind: Step, Target: 4475}}}, // 4474 mqttSinkMode
+	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 665}}},                                                          // 4475 mqttSinkMode
+	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4480, Callee: 329}}},                                            // 4476 natsSinkMode
+	{Rule: 333, Edges: []Edge{{Kind: Accept, Target: 4478, Set: 347}}},                                             // 4477 natsSinkMode
+	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4480, Callee: 330}}},                                            // 4478 natsSinkMode
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4476}, {Kind: Step, Target: 4477}}},                             // 4479 natsSinkMode
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 667}}},                                                          // 4480 natsSinkMode
+	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4488, Callee: 335}}},                                            // 4481 rowSink
+	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4488, Callee: 336}}},                                            // 4482 rowSink
+	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4488, Callee: 337}}},                                            // 4483 rowSink
+	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4488, Callee: 338}}},                                            // 4484 rowSink
+	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4488, Callee: 339}}},                                            // 4485 rowSink
+	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4488, Callee: 342}}},                                            // 4486 rowSink
+	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 4481}, {Kind: Step, Target: 4482}, {Kind: Step, Target: 4483}, {Kind: Step, Target: 4484}, {Kind: Step, Target: 4485}, {Kind: Step, Target: 4486}}}, // 4487 rowSink
+	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 669}}},                                                                                      // 4488 rowSink
+	{Rule: 335, Edges: []Edge{{Kind: Accept, Target: 4490, Set: 155}}},                                                                         // 4489 clickhouseSink
+	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4491, Callee: 375}}},                                                                        // 4490 clickhouseSink
+	{Rule: 335, Edges: []Edge{{Kind: Accept, Target: 4492, Set: 376}}},                                                                         // 4491 clickhouseSink
+	{Rule: 335, Edges: []Edge{{Kind: Accept, Target: 4493, Set: 29}}},                                                                          // 4492 clickhouseSink
+	{Rule: 335, Edges: []Edge{{Kind: Accept, Target: 4494, Set: 377}}},                                                                         // 4493 clickhouseSink
+	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4496, Callee: 168}}},                                                                        // 4494 clickhouseSink
+	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4497, Callee: 347}}},                                                                        // 4495 clickhouseSink
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4495}, {Kind: Step, Target: 4497}}},                                                         // 4496 clickhouseSink
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4499}}},                                                                                     // 4497 clickhouseSink
+	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4500, Callee: 350}}},                                                                        // 4498 clickhouseSink
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4498}, {Kind: Step, Target: 4500}}},                                                         // 4499 clickhouseSink
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 671}}},                                                                                      // 4500 clickhouseSink
+	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4502, Set: 156}}},                                                                         // 4501 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4503, Callee: 375}}},                                                                        // 4502 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4504, Set: 376}}},                                                                         // 4503 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4505, Set: 29}}},                                                                          // 4504 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4506, Set: 377}}},                                                                         // 4505 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4508, Callee: 168}}},                                                                        // 4506 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4509, Callee: 347}}},                                                                        // 4507 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4507}, {Kind: Step, Target: 4509}}},                                                         // 4508 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4516}}},                                                                                     // 4509 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4511, Set: 33}}},                                                                          // 4510 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4513, Set: 378}}},                                                                         // 4511 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4514, Callee: 349}}},                                                                        // 4512 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4512}, {Kind: Step, Target: 4514}}},                                                         // 4513 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4515}}},                                                                                     // 4514 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4517, Callee: 340}}},                                                                        // 4515 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4510}, {Kind: Step, Target: 4517}}},                                                         // 4516 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4519}}},                                                                                     // 4517 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4520, Callee: 350}}},                                                                        // 4518 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4518}, {Kind: Step, Target: 4520}}},                                                         // 4519 postgresSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 673}}},                                                                                      // 4520 postgresSink
+	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4522, Set: 157}}},                                                                         // 4521 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4523, Callee: 375}}},                                                                        // 4522 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4524, Set: 376}}},                                                                         // 4523 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4525, Set: 29}}},                                                                          // 4524 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4526, Set: 377}}},                                                                         // 4525 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4528, Callee: 168}}},                                                                        // 4526 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4529, Callee: 347}}},                                                                        // 4527 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4527}, {Kind: Step, Target: 4529}}},                                                         // 4528 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4533}}},                                                                                     // 4529 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4531, Set: 33}}},                                                                          // 4530 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4532, Set: 378}}},                                                                         // 4531 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4534, Callee: 340}}},                                                                        // 4532 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4530}, {Kind: Step, Target: 4534}}},                                                         // 4533 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4536}}},                                                                                     // 4534 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4537, Callee: 350}}},                                                                        // 4535 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4535}, {Kind: Step, Target: 4537}}},                                                         // 4536 mysqlSink
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 675}}},                                                                                      // 4537 mysqlSink
+	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4539, Set: 158}}},                                                                         // 4538 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4540, Callee: 375}}},                                                                        // 4539 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4541, Set: 376}}},                                                                         // 4540 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4542, Set: 29}}},                                                                          // 4541 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4543, Set: 379}}},                                                                         // 4542 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4545, Callee: 168}}},                                                                        // 4543 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4546, Callee: 347}}},                                                                        // 4544 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4544}, {Kind: Step, Target: 4546}}},                                                         // 4545 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4552}}},                                                                                     // 4546 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4548, Set: 33}}},                                                                          // 4547 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4549, Set: 378}}},                                                                         // 4548 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4550, Callee: 349}}},                                                                        // 4549 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4551, Callee: 340}}},                                                                        // 4550 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4553}}},                                                                                     // 4551 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4547}, {Kind: Step, Target: 4553}}},                                                         // 4552 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4555}}},                                                                                     // 4553 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4556, Callee: 350}}},                                                                        // 4554 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4554}, {Kind: Step, Target: 4556}}},                                                         // 4555 mongodbSink
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 677}}},                                                                                      // 4556 mongodbSink
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4558, Set: 380}}},                                                                         // 4557 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4559, Set: 33}}},                                                                          // 4558 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4560, Set: 381}}},                                                                         // 4559 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4561, Callee: 375}}},                                                                        // 4560 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4562, Set: 377}}},                                                                         // 4561 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4564, Callee: 168}}},                                                                        // 4562 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4565, Callee: 347}}},                                                                        // 4563 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4563}, {Kind: Step, Target: 4565}}},                                                         // 4564 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4566}}},                                                                                     // 4565 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4567, Set: 382}}},                                                                         // 4566 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4568, Set: 21}}},                                                                          // 4567 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4569, Set: 383}}},                                                                         // 4568 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4570, Callee: 375}}},                                                                        // 4569 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4571, Callee: 351}}},                                                                        // 4570 icebergSink
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 679}}},                                                                                      // 4571 icebergSink
+	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4583, Set: 384}}},                                                                         // 4572 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4584, Set: 385}}},                                                                         // 4573 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4578, Set: 386}}},                                                                         // 4574 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4576, Set: 247}}},                                                                         // 4575 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4577, Set: 387}}},                                                                         // 4576 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4579, Set: 21}}},                                                                          // 4577 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4575}, {Kind: Step, Target: 4579}}},                                                         // 4578 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4581}}},                                                                                     // 4579 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4582, Callee: 341}}},                                                                        // 4580 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4580}, {Kind: Step, Target: 4582}}},                                                         // 4581 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4584}}},                                                                                     // 4582 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4573}, {Kind: Step, Target: 4574}}},                                                         // 4583 conflictAction
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 681}}},                                                                                      // 4584 conflictAction
+	{Rule: 341, Edges: []Edge{{Kind: Accept, Target: 4586, Set: 231}}},                                                                         // 4585 conflictDelete
+	{Rule: 341, Edges: []Edge{{Kind: Accept, Target: 4587, Set: 175}}},                                                                         // 4586 conflictDelete
+	{Rule: 341, Edges: []Edge{{Kind: Accept, Target: 4588, Set: 252}}},                                                                         // 4587 conflictDelete
+	{Rule: 341, Edges: []Edge{{Kind: Call, Target: 4589, Callee: 138}}},                                                                        // 4588 conflictDelete
+	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 683}}},                                                                                      // 4589 conflictDelete
+	{Rule: 342, Edges: []Edge{{Kind: Accept, Target: 4591, Set: 388}}},                                                                         // 4590 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4593, Callee: 344}}},                                                                        // 4591 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4594, Callee: 347}}},                                                                        // 4592 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4592}, {Kind: Step, Target: 4594}}},                                                         // 4593 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4596}}},                                                                                     // 4594 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4597, Callee: 345}}},                                                                        // 4595 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4595}, {Kind: Step, Target: 4597}}},                                                         // 4596 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4599}}},                                                                                     // 4597 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4600, Callee: 346}}},                                                                        // 4598 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4598}, {Kind: Step, Target: 4600}}},                                                         // 4599 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4601}}},                                                                                     // 4600 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4602, Callee: 351}}},                                                                        // 4601 parquetSink
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 685}}},                                                                                      // 4602 parquetSink
+	{Rule: 343, Edges: []Edge{{Kind: Accept, Target: 4604, Set: 389}}},                                                                         // 4603 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4606, Callee: 344}}},                                                                        // 4604 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4607, Callee: 345}}},                                                                        // 4605 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4605}, {Kind: Step, Target: 4607}}},                                                         // 4606 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4609}}},                                                                                     // 4607 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4610, Callee: 346}}},                                                                        // 4608 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4608}, {Kind: Step, Target: 4610}}},                                                         // 4609 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4611}}},                                                                                     // 4610 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4614, Callee: 351}}},                                                                        // 4611 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Accept, Target: 4613, Set: 61}}},                                                                          // 4612 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4615, Callee: 354}}},                                                                        // 4613 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4612}, {Kind: Step, Target: 4615}}},                                                         // 4614 linesSink
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 687}}},                                                                                      // 4615 linesSink
+	{Rule: 344, Edges: []Edge{{Kind: Accept, Target: 4617, Set: 33}}},                                                                          // 4616 objectPlace
+	{Rule: 344, Edges: []Edge{{Kind: Accept, Target: 4618, Set: 390}}},                                                                         // 4617 objectPlace
+	{Rule: 344, Edges: []Edge{{Kind: Call, Target: 4619, Callee: 375}}},                                                                        // 4618 objectPlace
+	{Rule: 344, Edges: []Edge{{Kind: Accept, Target: 4620, Set: 382}}},                                                                         // 4619 objectPlace
+	{Rule: 344, Edges: []Edge{{Kind: Accept, Target: 4621, Set: 21}}},                                                                          // 4620 objectPlace
+	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 689}}},                                                                                      // 4621 objectPlace
+	{Rule: 345, Edges: []Edge{{Kind: Accept, Target: 4623, Set: 371}}},                                                                         // 4622 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Accept, Target: 4624, Set: 139}}},                                                                         // 4623 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Accept, Target: 4625, Set: 266}}},                                                                         // 4624 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Call, Target: 4630, Callee: 348}}},                                                                        // 4625 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Accept, Target: 4627, Set: 42}}},                                                                          // 4626 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Call, Target: 4629, Callee: 348}}},                                                                        // 4627 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4626}}},                                                                                     // 4628 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4632}}},                                                                                     // 4629 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4628}, {Kind: Step, Target: 4631}}},                                                         // 4630 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4634}}},                                                                                     // 4631 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4630}}},                                                                                     // 4632 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Accept, Target: 4635, Set: 42}}},                                                                          // 4633 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4633}, {Kind: Step, Target: 4635}}},                                                         // 4634 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4636}}},                                                                                     // 4635 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Accept, Target: 4637, Set: 267}}},                                                                         // 4636 partitionBy
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 691}}},                                                                                      // 4637 partitionBy
+	{Rule: 346, Edges: []Edge{{Kind: Accept, Target: 4639, Set: 391}}},                                                                         // 4638 compression
+	{Rule: 346, Edges: []Edge{{Kind: Accept, Target: 4640, Set: 392}}},                                                                         // 4639 compression
+	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 693}}},                                                                                      // 4640 compression
+	{Rule: 347, Edges: []Edge{{Kind: Accept, Target: 4642, Set: 330}}},                                                                         // 4641 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Accept, Target: 4643, Set: 266}}},                                                                         // 4642 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Call, Target: 4648, Callee: 348}}},                                                                        // 4643 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Accept, Target: 4645, Set: 42}}},                                                                          // 4644 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Call, Target: 4647, Callee: 348}}},                                                                        // 4645 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4644}}},                                                                                     // 4646 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4650}}},                                                                                     // 4647 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4646}, {Kind: Step, Target: 4649}}},                                                         // 4648 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4652}}},                                                                                     // 4649 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4648}}},                                                                                     // 4650 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Accept, Target: 4653, Set: 42}}},                                                                          // 4651 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4651}, {Kind: Step, Target: 4653}}},                                                         // 4652 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4654}}},                                                                                     // 4653 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Accept, Target: 4655, Set: 267}}},                                                                         // 4654 valuesMap
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 695}}},                                                                                      // 4655 valuesMap
+	{Rule: 348, Edges: []Edge{{Kind: Accept, Target: 4657, Set: 21}}},                                                                          // 4656 valueItem
+	{Rule: 348, Edges: []Edge{{Kind: Accept, Target: 4658, Set: 200}}},                                                                         // 4657 valueItem
+	{Rule: 348, Edges: []Edge{{Kind: Call, Target: 4659, Callee: 138}}},                                                                        // 4658 valueItem
+	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 697}}},                                                                                      // 4659 valueItem
+	{Rule: 349, Edges: []Edge{{Kind: Accept, Target: 4661, Set: 41}}},                                                                          // 4660 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Accept, Target: 4666, Set: 21}}},                                                                          // 4661 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Accept, Target: 4663, Set: 42}}},                                                                          // 4662 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Accept, Target: 4665, Set: 21}}},                                                                          // 4663 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4662}}},                                                                                     // 4664 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4668}}},                                                                                     // 4665 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4664}, {Kind: Step, Target: 4667}}},                                                         // 4666 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4670}}},                                                                                     // 4667 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4666}}},                                                                                     // 4668 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Accept, Target: 4671, Set: 42}}},                                                                          // 4669 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4669}, {Kind: Step, Target: 4671}}},                                                         // 4670 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4672}}},                                                                                     // 4671 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Accept, Target: 4673, Set: 43}}},                                                                          // 4672 conflictTarget
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 699}}},                                                                                      // 4673 conflictTarget
+	{Rule: 350, Edges: []Edge{{Kind: Accept, Target: 4675, Set: 6}}},                                                                           // 4674 maxBatch
+	{Rule: 350, Edges: []Edge{{Kind: Accept, Target: 4676, Set: 86}}},                                                                          // 4675 maxBatch
+	{Rule: 350, Edges: []Edge{{Kind: Accept, Target: 4677, Set: 173}}},                                                                         // 4676 maxBatch
+	{Rule: 350, Edges: []Edge{{Kind: Call, Target: 4678, Callee: 162}}},                                                                        // 4677 maxBatch
+	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 701}}},                                                                                      // 4678 maxBatch
+	{Rule: 351, Edges: []Edge{{Kind: Accept, Target: 4680, Set: 218}}},                                                                         // 4679 commitPolicy
+	{Rule: 351, Edges: []Edge{{Kind: Accept, Target: 4681, Set: 283}}},                                                                         // 4680 commitPolicy
+	{Rule: 351, Edges: []Edge{{Kind: Call, Target: 4682, Callee: 164}}},                                                                        // 4681 commitPolicy
+	{Rule: 351, Edges: []Edge{{Kind: Accept, Target: 4683, Set: 86}}},                                                                          // 4682 commitPolicy
+	{Rule: 351, Edges: []Edge{{Kind: Accept, Target: 4684, Set: 269}}},                                                                         // 4683 commitPolicy
+	{Rule: 351, Edges: []Edge{{Kind: Call, Target: 4685, Callee: 166}}},                                                                        // 4684 commitPolicy
+	{Rule: 351, Edges: []Edge{{Kind: Step, Target: 703}}},                                                                                      // 4685 commitPolicy
+	{Rule: 352, Edges: []Edge{{Kind: Accept, Target: 4687, Set: 110}}},                                                                         // 4686 httpSink
+	{Rule: 352, Edges: []Edge{{Kind: Call, Target: 4689, Callee: 375}}},                                                                        // 4687 httpSink
+	{Rule: 352, Edges: []Edge{{Kind: Call, Target: 4690, Callee: 353}}},                                                                        // 4688 httpSink
+	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 4688}, {Kind: Step, Target: 4690}}},                                                         // 4689 httpSink
+	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 4691}}},                                                                                     // 4690 httpSink
+	{Rule: 352, Edges: []Edge{{Kind: Accept, Target: 4692, Set: 63}}},                                                                          // 4691 httpSink
+	{Rule: 352, Edges: []Edge{{Kind: Call, Target: 4695, Callee: 138}}},                                                                        // 4692 httpSink
+	{Rule: 352, Edges: []Edge{{Kind: Accept, Target: 4694, Set: 61}}},                                                                          // 4693 httpSink
+	{Rule: 352, Edges: []Edge{{Kind: Call, Target: 4696, Callee: 354}}},                                                                        // 4694 httpSink
+	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 4693}, {Kind: Step, Target: 4696}}},                                                         // 4695 httpSink
+	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 705}}},                                                                                      // 4696 httpSink
+	{Rule: 353, Edges: []Edge{{Kind: Accept, Target: 4698, Set: 393}}},                                                                         // 4697 method
+	{Rule: 353, Edges: []Edge{{Kind: Call, Target: 4699, Callee: 138}}},                                                                        // 4698 method
+	{Rule: 353, Edges: []Edge{{Kind: Step, Target: 707}}},                                                                                      // 4699 method
+	{Rule: 354, Edges: []Edge{{Kind: Accept, Target: 4702, Set: 287}}},                                                                         // 4700 requestMode
+	{Rule: 354, Edges: []Edge{{Kind: Call, Target: 4703, Callee: 196}}},                                                                        // 4701 requestMode
+	{Rule: 354, Edges: []Edge{{Kind: Step, Target: 4701}, {Kind: Step, Target: 4703}}},                                                         // 4702 requestMode
+	{Rule: 354, Edges: []Edge{{Kind: Step, Target: 709}}},                                                                                      // 4703 requestMode
+	{Rule: 355, Edges: []Edge{{Kind: Accept, Target: 4705, Set: 107}}},                                                                         // 4704 clientSink
+	{Rule: 355, Edges: []Edge{{Kind: Accept, Target: 4706, Set: 40}}},                                                                          // 4705 clientSink
+	{Rule: 355, Edges: []Edge{{Kind: Call, Target: 4708, Callee: 369}}},                                                                        // 4706 clientSink
+	{Rule: 355, Edges: []Edge{{Kind: Call, Target: 4709, Callee: 294}}},                                                                        // 4707 clientSink
+	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 4707}, {Kind: Step, Target: 4709}}},                                                         // 4708 clientSink
+	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 4712}}},                                                                                     // 4709 clientSink
+	{Rule: 355, Edges: []Edge{{Kind: Accept, Target: 4711, Set: 61}}},                                                                          // 4710 clientSink
+	{Rule: 355, Edges: []Edge{{Kind: Call, Target: 4713, Callee: 330}}},                                                                        // 4711 clientSink
+	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 4710}, {Kind: Step, Target: 4713}}},                                                         // 4712 clientSink
+	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 711}}},                                                                                      // 4713 clientSink
+	{Rule: 356, Edges: []Edge{{Kind: Accept, Target: 4715, Set: 173}}},                                                                         // 4714 clientBatch
+	{Rule: 356, Edges: []Edge{{Kind: Accept, Target: 4716, Set: 86}}},                                                                          // 4715 clientBatch
+	{Rule: 356, Edges: []Edge{{Kind: Accept, Target: 4717, Set: 310}}},                                                                         // 4716 clientBatch
+	{Rule: 356, Edges: []Edge{{Kind: Call, Target: 4718, Callee: 162}}},                                                                        // 4717 clientBatch
+	{Rule: 356, Edges: []Edge{{Kind: Accept, Target: 4719, Set: 86}}},                                                                          // 4718 clientBatch
+	{Rule: 356, Edges: []Edge{{Kind: Accept, Target: 4720, Set: 269}}},                                                                         // 4719 clientBatch
+	{Rule: 356, Edges: []Edge{{Kind: Call, Target: 4721, Callee: 166}}},                                                                        // 4720 clientBatch
+	{Rule: 356, Edges: []Edge{{Kind: Step, Target: 713}}},                                                                                      // 4721 clientBatch
+	{Rule: 357, Edges: []Edge{{Kind: Accept, Target: 4723, Set: 180}}},                                                                         // 4722 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Call, Target: 4724, Callee: 391}}},                                                                        // 4723 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Call, Target: 4729, Callee: 358}}},                                                                        // 4724 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Accept, Target: 4726, Set: 42}}},                                                                          // 4725 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Call, Target: 4728, Callee: 358}}},                                                                        // 4726 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4725}}},                                                                                     // 4727 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4731}}},                                                                                     // 4728 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4727}, {Kind: Step, Target: 4730}}},                                                         // 4729 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4733}}},                                                                                     // 4730 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4729}}},                                                                                     // 4731 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Accept, Target: 4734, Set: 394}}},                                                                         // 4732 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4732}, {Kind: Step, Target: 4734}}},                                                         // 4733 alterEmitter
+	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 715}}},                                                                                      // 4734 alterEmitter
+	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4765, Callee: 218}}},                                                                        // 4735 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4737, Set: 16}}},                                                                          // 4736 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4746, Set: 29}}},                                                                          // 4737 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4747, Callee: 314}}},                                                                        // 4738 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4742, Callee: 334}}},                                                                        // 4739 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4741, Set: 61}}},                                                                          // 4740 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4743, Callee: 354}}},                                                                        // 4741 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4740}, {Kind: Step, Target: 4743}}},                                                         // 4742 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4747}}},                                                                                     // 4743 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4747, Callee: 352}}},                                                                        // 4744 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4747, Callee: 355}}},                                                                        // 4745 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4738}, {Kind: Step, Target: 4739}, {Kind: Step, Target: 4744}, {Kind: Step, Target: 4745}}}, // 4746 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4765}}},                                                                                     // 4747 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4749, Set: 16}}},                                                                          // 4748 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4750, Set: 61}}},                                                                          // 4749 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4765, Callee: 359}}},                                                                        // 4750 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4752, Set: 16}}},                                                                          // 4751 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4753, Set: 107}}},                                                                         // 4752 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4765, Callee: 375}}},                                                                        // 4753 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4755, Set: 16}}},                                                                          // 4754 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4756, Set: 88}}},                                                                          // 4755 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4757, Set: 73}}},                                                                          // 4756 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4765, Callee: 373}}},                                                                        // 4757 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4759, Set: 53}}},                                                                          // 4758 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4765, Set: 88}}},                                                                          // 4759 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4761, Set: 16}}},                                                                          // 4760 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4765, Callee: 195}}},                                                                        // 4761 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Accept, Target: 4763, Set: 16}}},                                                                          // 4762 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4765, Callee: 351}}},                                                                        // 4763 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4735}, {Kind: Step, Target: 4736}, {Kind: Step, Target: 4748}, {Kind: Step, Target: 4751}, {Kind: Step, Target: 4754}, {Kind: Step, Target: 4758}, {Kind: Step, Target: 4760}, {Kind: Step, Target: 4762}}}, // 4764 emitterOperation
+	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 717}}},                                                                                      // 4765 emitterOperation
+	{Rule: 359, Edges: []Edge{{Kind: Call, Target: 4772, Callee: 331}}},                                                                        // 4766 anySinkMode
+	{Rule: 359, Edges: []Edge{{Kind: Call, Target: 4772, Callee: 332}}},                                                                        // 4767 anySinkMode
+	{Rule: 359, Edges: []Edge{{Kind: Accept, Target: 4769, Set: 347}}},                                                                         // 4768 anySinkMode
+	{Rule: 359, Edges: []Edge{{Kind: Call, Target: 4772, Callee: 330}}},                                                                        // 4769 anySinkMode
+	{Rule: 359, Edges: []Edge{{Kind: Call, Target: 4772, Callee: 325}}},                                                                        // 4770 anySinkMode
+	{Rule: 359, Edges: []Edge{{Kind: Step, Target: 4766}, {Kind: Step, Target: 4767}, {Kind: Step, Target: 4768}, {Kind: Step, Target: 4770}}}, // 4771 anySinkMode
+	{Rule: 359, Edges: []Edge{{Kind: Step, Target: 719}}},                                                                                      // 4772 anySinkMode
+	{Rule: 360, Edges: []Edge{{Kind: Refuse, Target: 4774, Set: 395}}},                                                                         // 4773 word
+	{Rule: 360, Edges: []Edge{{Kind: Step, Target: 721}}},                                                                                      // 4774 word
+	{Rule: 361, Edges: []Edge{{Kind: Refuse, Target: 4776, Set: 395}}},                                                                         // 4775 name
+	{Rule: 361, Edges: []Edge{{Kind: Step, Target: 723}}},                                                                                      // 4776 name
+	{Rule: 362, Edges: []Edge{{Kind: Refuse, Target: 4778, Set: 396}}},                                                                         // 4777 relayName
+	{Rule: 362, Edges: []Edge{{Kind: Step, Target: 725}}},                                                                                      // 4778 relayName
+	{Rule: 363, Edges: []Edge{{Kind: Refuse, Target: 4780, Set: 397}}},                                                                         // 4779 ident
+	{Rule: 363, Edges: []Edge{{Kind: Step, Target: 727}}},                                                                                      // 4780 ident
+	{Rule: 364, Edges: []Edge{{Kind: Refuse, Target: 4782, Set: 398}}},                                                                         // 4781 instantWord
+	{Rule: 364, Edges: []Edge{{Kind: Step, Target: 729}}},                                                                                      // 4782 instantWord
+	{Rule: 365, Edges: []Edge{{Kind: Call, Target: 4784, Callee: 361}}},                                                                        // 4783 freshName
+	{Rule: 365, Edges: []Edge{{Kind: Step, Target: 731}}},                                                                                      // 4784 freshName
+	{Rule: 366, Edges: []Edge{{Kind: Call, Target: 4786, Callee: 362}}},                                                                        // 4785 freshRelay
+	{Rule: 366, Edges: []Edge{{Kind: Step, Target: 733}}},                                                                                      // 4786 freshRelay
+	{Rule: 367, Edges: []Edge{{Kind: Call, Target: 4788, Callee: 361}}},                                                                        // 4787 freshField
+	{Rule: 367, Edges: []Edge{{Kind: Step, Target: 735}}},                                                                                      // 4788 freshField
+	{Rule: 368, Edges: []Edge{{Kind: Call, Target: 4790, Callee: 361}}},                                                                        // 4789 field
+	{Rule: 368, Edges: []Edge{{Kind: Step, Target: 737}}},                                                                                      // 4790 field
+	{Rule: 369, Edges: []Edge{{Kind: Call, Target: 4792, Callee: 361}}},                                                                        // 4791 schemaRef
+	{Rule: 369, Edges: []Edge{{Kind: Step, Target: 739}}},                                                                                      // 4792 schemaRef
+	{Rule: 370, Edges: []Edge{{Kind: Call, Target: 4794, Callee: 361}}},                                                                        // 4793 jsonWireSchemaRef
+	{Rule: 370, Edges: []Edge{{Kind: Step, Target: 741}}},                                                                                      // 4794 jsonWireSchemaRef
+	{Rule: 371, Edges: []Edge{{Kind: Call, Target: 4796, Callee: 361}}},                                                                        // 4795 cborWireSchemaRef
+	{Rule: 371, Edges: []Edge{{Kind: Step, Target: 743}}},                                                                                      // 4796 cborWireSchemaRef
+	{Rule: 372, Edges: []Edge{{Kind: Call, Target: 4798, Callee: 361}}},                                                                        // 4797 avroWireSchemaRef
+	{Rule: 372, Edges: []Edge{{Kind: Step, Target: 745}}},                                                                                      // 4798 avroWireSchemaRef
+	{Rule: 373, Edges: []Edge{{Kind: Call, Target: 4800, Callee: 361}}},                                                                        // 4799 codecRef
+	{Rule: 373, Edges: []Edge{{Kind: Step, Target: 747}}},                                                                                      // 4800 codecRef
+	{Rule: 374, Edges: []Edge{{Kind: Call, Target: 4802, Callee: 361}}},                                                                        // 4801 resourceRef
+	{Rule: 374, Edges: []Edge{{Kind: Step, Target: 749}}},                                                                                      // 4802 resourceRef
+	{Rule: 375, Edges: []Edge{{Kind: Call, Target: 4804, Callee: 361}}},                                                                        // 4803 clientRef
+	{Rule: 375, Edges: []Edge{{Kind: Step, Target: 751}}},                                                                                      // 4804 clientRef
+	{Rule: 376, Edges: []Edge{{Kind: Call, Target: 4806, Callee: 361}}},                                                                        // 4805 vhostRef
+	{Rule: 376, Edges: []Edge{{Kind: Step, Target: 753}}},                                                                                      // 4806 vhostRef
+	{Rule: 377, Edges: []Edge{{Kind: Call, Target: 4808, Callee: 361}}},                                                                        // 4807 endpointRef
+	{Rule: 377, Edges: []Edge{{Kind: Step, Target: 755}}},                                                                                      // 4808 endpointRef
+	{Rule: 378, Edges: []Edge{{Kind: Call, Target: 4810, Callee: 361}}},                                                                        // 4809 signalingRef
+	{Rule: 378, Edges: []Edge{{Kind: Step, Target: 757}}},                                                                                      // 4810 signalingRef
+	{Rule: 379, Edges: []Edge{{Kind: Call, Target: 4812, Callee: 361}}},                                                                        // 4811 branchRef
+	{Rule: 379, Edges: []Edge{{Kind: Step, Target: 759}}},                                                                                      // 4812 branchRef
+	{Rule: 380, Edges: []Edge{{Kind: Call, Target: 4814, Callee: 362}}},                                                                        // 4813 relayRef
+	{Rule: 380, Edges: []Edge{{Kind: Step, Target: 761}}},                                                                                      // 4814 relayRef
+	{Rule: 381, Edges: []Edge{{Kind: Call, Target: 4816, Callee: 361}}},                                                                        // 4815 ingestorRef
+	{Rule: 381, Edges: []Edge{{Kind: Step, Target: 763}}},                                                                                      // 4816 ingestorRef
+	{Rule: 382, Edges: []Edge{{Kind: Call, Target: 4818, Callee: 361}}},                                                                        // 4817 reingestorRef
+	{Rule: 382, Edges: []Edge{{Kind: Step, Target: 765}}},                                                                                      // 4818 reingestorRef
+	{Rule: 383, Edges: []Edge{{Kind: Call, Target: 4820, Callee: 361}}},                                                                        // 4819 junctionRef
+	{Rule: 383, Edges: []Edge{{Kind: Step, Target: 767}}},                                                                                      // 4820 junctionRef
+	{Rule: 384, Edges: []Edge{{Kind: Call, Target: 4822, Callee: 361}}},                                                                        // 4821 deduplicatorRef
+	{Rule: 384, Edges: []Edge{{Kind: Step, Target: 769}}},                                                                                      // 4822 deduplicatorRef
+	{Rule: 385, Edges: []Edge{{Kind: Call, Target: 4824, Callee: 361}}},                                                                        // 4823 reordererRef
+	{Rule: 385, Edges: []Edge{{Kind: Step, Target: 771}}},                                                                                      // 4824 reordererRef
+	{Rule: 386, Edges: []Edge{{Kind: Call, Target: 4826, Callee: 361}}},                                                                        // 4825 windowRef
+	{Rule: 386, Edges: []Edge{{Kind: Step, Target: 773}}},                                                                                      // 4826 windowRef
+	{Rule: 387, Edges: []Edge{{Kind: Call, Target: 4828, Callee: 361}}},                                                                        // 4827 correlatorRef
+	{Rule: 387, Edges: []Edge{{Kind: Step, Target: 775}}},                                                                                      // 4828 correlatorRef
+	{Rule: 388, Edges: []Edge{{Kind: Call, Target: 4830, Callee: 361}}},                                                                        // 4829 inferencerRef
+	{Rule: 388, Edges: []Edge{{Kind: Step, Target: 777}}},                                                                                      // 4830 inferencerRef
+	{Rule: 389, Edges: []Edge{{Kind: Call, Target: 4832, Callee: 361}}},                                                                        // 4831 wasmRef
+	{Rule: 389, Edges: []Edge{{Kind: Step, Target: 779}}},                                                                                      // 4832 wasmRef
+	{Rule: 390, Edges: []Edge{{Kind: Call, Target: 4834, Callee: 361}}},                                                                        // 4833 generatorRef
+	{Rule: 390, Edges: []Edge{{Kind: Step, Target: 781}}},                                                                                      // 4834 generatorRef
+	{Rule: 391, Edges: []Edge{{Kind: Call, Target: 4836, Callee: 361}}},                                                                        // 4835 emitterRef
+	{Rule: 391, Edges: []Edge{{Kind: Step, Target: 783}}},                                                                                      // 4836 emitterRef
+	{Rule: 392, Edges: []Edge{{Kind: Call, Target: 4838, Callee: 361}}},                                                                        // 4837 placementRef
+	{Rule: 392, Edges: []Edge{{Kind: Step, Target: 785}}},                                                                                      // 4838 placementRef
+	{Rule: 393, Edges: []Edge{{Kind: Call, Target: 4840, Callee: 361}}},                                                                        // 4839 hashMapRef
+	{Rule: 393, Edges: []Edge{{Kind: Step, Target: 787}}},                                                                                      // 4840 hashMapRef
+	{Rule: 394, Edges: []Edge{{Kind: Call, Target: 4842, Callee: 361}}},                                                                        // 4841 udfRef
+	{Rule: 394, Edges: []Edge{{Kind: Step, Target: 789}}},                                                                                      // 4842 udfRef
+	{Rule: 395, Edges: []Edge{{Kind: Call, Target: 4844, Callee: 361}}},                                                                        // 4843 nodeMember
+	{Rule: 395, Edges: []Edge{{Kind: Step, Target: 791}}},                                                                                      // 4844 nodeMember
+	{Rule: 396, Edges: []Edge{{Kind: Call, Target: 4846, Callee: 361}}},                                                                        // 4845 domainRef
+	{Rule: 396, Edges: []Edge{{Kind: Step, Target: 793}}},                                                                                      // 4846 domainRef
+	{Rule: 397, Edges: []Edge{{Kind: Call, Target: 4848, Callee: 361}}},                                                                        // 4847 userRef
+	{Rule: 397, Edges: []Edge{{Kind: Step, Target: 795}}},                                                                                      // 4848 userRef
+	{Rule: 398, Edges: []Edge{{Kind: Call, Target: 4850, Callee: 361}}},                                                                        // 4849 tokenRef
+	{Rule: 398, Edges: []Edge{{Kind: Step, Target: 797}}},                                                                                      // 4850 tokenRef
+	{Rule: 399, Edges: []Edge{{Kind: Call, Target: 4852, Callee: 361}}},                                                                        // 4851 subscriptionRef
+	{Rule: 399, Edges: []Edge{{Kind: Step, Target: 799}}},                                                                                      // 4852 subscriptionRef
+	{Rule: 400, Edges: []Edge{{Kind: Call, Target: 4854, Callee: 172}}},                                                                        // 4853 nodeRef
+	{Rule: 400, Edges: []Edge{{Kind: Step, Target: 801}}},                                                                                      // 4854 nodeRef
+	{Rule: 400}, // 4855 nodeRef
 }

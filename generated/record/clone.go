@@ -106,6 +106,7 @@ func (v *Rewind) Clone() *Rewind {
 	c.TopicID = append(v.TopicID[:0:0], v.TopicID...)
 	c.Offsets = append(v.Offsets[:0:0], v.Offsets...)
 	c.Done = append(v.Done[:0:0], v.Done...)
+	c.Topics = append(v.Topics[:0:0], v.Topics...)
 	return &c
 }
 
@@ -125,6 +126,7 @@ func (v *FinishRewind) Clone() *FinishRewind {
 	}
 	c := *v
 	c.Partitions = append(v.Partitions[:0:0], v.Partitions...)
+	c.Topics = append(v.Topics[:0:0], v.Topics...)
 	return &c
 }
 

@@ -60,13 +60,13 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.GroupReader(), canonical.SizeOf(0, 3), record.GroupReaderToWire, record.GroupReaderFromWire, (*record.GroupReader).Equal, (*record.GroupReader).Clone))
 	})
 	t.Run("Rewind", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Rewind(), canonical.SizeOf(0, 4), record.RewindToWire, record.RewindFromWire, (*record.Rewind).Equal, (*record.Rewind).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Rewind(), canonical.SizeOf(0, 5), record.RewindToWire, record.RewindFromWire, (*record.Rewind).Equal, (*record.Rewind).Clone))
 	})
 	t.Run("RewindOffset", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.RewindOffset(), canonical.SizeOf(2, 0), record.RewindOffsetToWire, record.RewindOffsetFromWire, (*record.RewindOffset).Equal, (*record.RewindOffset).Clone))
 	})
 	t.Run("FinishRewind", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.FinishRewind(), canonical.SizeOf(2, 5), record.FinishRewindToWire, record.FinishRewindFromWire, (*record.FinishRewind).Equal, (*record.FinishRewind).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.FinishRewind(), canonical.SizeOf(2, 6), record.FinishRewindToWire, record.FinishRewindFromWire, (*record.FinishRewind).Equal, (*record.FinishRewind).Clone))
 	})
 	t.Run("Resource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Resource]{

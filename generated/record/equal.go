@@ -126,7 +126,8 @@ func (a *Rewind) Equal(b *Rewind) bool {
 	return a.Reader.Equal(&b.Reader) &&
 		bytes.Equal(a.TopicID, b.TopicID) &&
 		equalRecordRewindOffsetLists(a.Offsets, b.Offsets) &&
-		equalInt32Lists(a.Done, b.Done)
+		equalInt32Lists(a.Done, b.Done) &&
+		equalTextLists(a.Topics, b.Topics)
 }
 
 // Equal compares all fields deeply.
@@ -149,7 +150,8 @@ func (a *FinishRewind) Equal(b *FinishRewind) bool {
 		a.Node == b.Node &&
 		a.Reader.Equal(&b.Reader) &&
 		equalInt32Lists(a.Partitions, b.Partitions) &&
-		a.Of == b.Of
+		a.Of == b.Of &&
+		equalTextLists(a.Topics, b.Topics)
 }
 
 // Equal compares all fields deeply.

@@ -145,7 +145,7 @@ type GroupReader struct {
 	Client string
 	// Group: The group.
 	Group string
-	// Topic: The topic.
+	// Topic: The topic, or a pattern of topics.
 	Topic string
 }
 
@@ -160,6 +160,9 @@ type Rewind struct {
 	Offsets []RewindOffset
 	// Done: The partitions that stay where the group has them, ascending.
 	Done []int32
+	// Topics: Only of a pattern, whose Rewind stands for the topics that were made after the cut.
+	// These are known already.
+	Topics []string
 }
 
 // RewindOffset: The position in one partition.
@@ -186,6 +189,9 @@ type FinishRewind struct {
 	Partitions []int32
 	// Of: The number of all partitions of the topic. The Rewind ends with the last of them.
 	Of uint32
+	// Topics: Topics that a pattern matches. Each that is not known gets a Rewind without offsets,
+	// and Of counts those that are still to be told.
+	Topics []string
 }
 
 // Resource: A declared resource with the versions that were uploaded.

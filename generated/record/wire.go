@@ -181,7 +181,7 @@ func DomainToWire(e *canonical.Encoder, v *Domain) {
 	e.Uint64(24, v.Born)
 	e.Text("restoring", 6, v.Restoring)
 	e.Uint64(32, v.Resumes)
-	if e.List("rewinds", 7, len(v.Rewinds), canonical.SizeOf(0, 4)) {
+	if e.List("rewinds", 7, len(v.Rewinds), canonical.SizeOf(0, 5)) {
 		for i := 0; e.Element(i); i++ {
 			RewindToWire(e, &v.Rewinds[i])
 		}
@@ -255,6 +255,7 @@ func RewindToWire(e *canonical.Encoder, v *Rewind) {
 		}
 	}
 	e.Int32List("done", 3, v.Done)
+	e.TextList("topics", 4, v.Topics)
 }
 
 // RewindFromWire reads the wire form of the record.
@@ -271,6 +272,7 @@ func RewindFromWire(d *canonical.Decoder, v *Rewind) {
 		}
 	}
 	v.Done = d.Int32List("done", 3)
+	v.Topics = d.TextList("topics", 4)
 }
 
 // RewindOffsetToWire fills the wire form of the record.
@@ -297,6 +299,7 @@ func FinishRewindToWire(e *canonical.Encoder, v *FinishRewind) {
 	}
 	e.Int32List("partitions", 4, v.Partitions)
 	e.Uint32(8, v.Of)
+	e.TextList("topics", 5, v.Topics)
 }
 
 // FinishRewindFromWire reads the wire form of the record.
@@ -311,6 +314,7 @@ func FinishRewindFromWire(d *canonical.Decoder, v *FinishRewind) {
 	}
 	v.Partitions = d.Int32List("partitions", 4)
 	v.Of = d.Uint32(8)
+	v.Topics = d.TextList("topics", 5)
 }
 
 // ResourceToWire fills the wire form of the record.
@@ -2126,7 +2130,7 @@ func DomainCompletionToWire(e *canonical.Encoder, v *DomainCompletion) {
 			ScheduledNodeToWire(e, &v.Nodes[i])
 		}
 	}
-	if e.List("rewinds", 4, len(v.Rewinds), canonical.SizeOf(0, 4)) {
+	if e.List("rewinds", 4, len(v.Rewinds), canonical.SizeOf(0, 5)) {
 		for i := 0; e.Element(i); i++ {
 			RewindToWire(e, &v.Rewinds[i])
 		}
@@ -2563,7 +2567,7 @@ func CommandToWire(e *canonical.Encoder, value Command) {
 		e.Variant(21, canonical.SizeOf(1, 2))
 		AdvanceRestoreToWire(e, v)
 	case *FinishRewind:
-		e.Variant(22, canonical.SizeOf(2, 5))
+		e.Variant(22, canonical.SizeOf(2, 6))
 		FinishRewindToWire(e, v)
 	default:
 		e.Missing()

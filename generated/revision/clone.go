@@ -990,6 +990,7 @@ func (v *KafkaSource) Clone() *KafkaSource {
 		copied := *v.ConsumerGroup
 		c.ConsumerGroup = &copied
 	}
+	c.Others = append(v.Others[:0:0], v.Others...)
 	return &c
 }
 

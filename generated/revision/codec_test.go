@@ -300,7 +300,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.MQTTSource(), canonical.SizeOf(2, 1), revision.MQTTSourceToWire, revision.MQTTSourceFromWire, (*revision.MQTTSource).Equal, (*revision.MQTTSource).Clone))
 	})
 	t.Run("KafkaSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.KafkaSource(), canonical.SizeOf(2, 2), revision.KafkaSourceToWire, revision.KafkaSourceFromWire, (*revision.KafkaSource).Equal, (*revision.KafkaSource).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.KafkaSource(), canonical.SizeOf(2, 3), revision.KafkaSourceToWire, revision.KafkaSourceFromWire, (*revision.KafkaSource).Equal, (*revision.KafkaSource).Clone))
 	})
 	t.Run("PrometheusSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.PrometheusSource(), canonical.SizeOf(2, 1), revision.PrometheusSourceToWire, revision.PrometheusSourceFromWire, (*revision.PrometheusSource).Equal, (*revision.PrometheusSource).Clone))

@@ -953,7 +953,8 @@ func (a *KafkaSource) Equal(b *KafkaSource) bool {
 		a.Topic == b.Topic &&
 		(a.ConsumerGroup == nil) == (b.ConsumerGroup == nil) && (a.ConsumerGroup == nil || *a.ConsumerGroup == *b.ConsumerGroup) &&
 		a.Instances == b.Instances &&
-		a.Tombstones == b.Tombstones
+		a.Tombstones == b.Tombstones &&
+		equalTextLists(a.Others, b.Others)
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "f64ecfce411cf6b049dca7c52940561df3899a934e162fadb90dcde344743309"
+const Fingerprint = "d76b89e1603287eef9e45bbda0fe208bba792f2f15633812736780bd610bc6cc"

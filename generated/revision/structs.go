@@ -977,6 +977,8 @@ type KafkaSource struct {
 	Instances uint64
 	// Tombstones: The rule for records without a value.
 	Tombstones Tombstones
+	// Others: Further topics. In any of them, and in Topic, a star stands for any characters.
+	Others []string
 }
 
 // PrometheusSource: Instant queries of a Prometheus server.

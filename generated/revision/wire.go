@@ -1842,6 +1842,7 @@ func KafkaSourceToWire(e *canonical.Encoder, v *KafkaSource) {
 	}
 	e.Uint64(8, v.Instances)
 	e.Enum("tombstones", 6, uint8(v.Tombstones), 3)
+	e.TextList("others", 2, v.Others)
 }
 
 // KafkaSourceFromWire reads the wire form of the record.
@@ -1853,6 +1854,7 @@ func KafkaSourceFromWire(d *canonical.Decoder, v *KafkaSource) {
 	}
 	v.Instances = d.Uint64(8)
 	v.Tombstones = Tombstones(d.Enum("tombstones", 6, 3))
+	v.Others = d.TextList("others", 2)
 }
 
 // PrometheusSourceToWire fills the wire form of the record.

@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "a177a25418a477ffc5313c14093eb035eb0ffe822a73ed44a6f6ef9b527fb295"
+const Fingerprint = "9cb09a3f30402b062c81d520bd286cc372fe1d0806defa282955bb527ac2bd6c"

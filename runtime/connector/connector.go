@@ -62,7 +62,9 @@ func (p *Payloads) Size() int {
 type Position struct {
 	Topic     string
 	Partition int32
-	Offset    int64
+	// Lane stands for the partition in the Progress of a source with several topics; 0 for others.
+	Lane   int32
+	Offset int64
 	// Key is nil for a record without one, and Time is zero for one without a timestamp.
 	Key  []byte
 	Time time.Time

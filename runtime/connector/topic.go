@@ -3,7 +3,9 @@ package connector
 import (
 	"errors"
 	"maps"
+	"path"
 	"strconv"
+	"strings"
 	"time"
 
 	"nervix/generated/failure"
@@ -18,12 +20,32 @@ const (
 	mostStrays = 4096
 )
 
+// KafkaTopic is a kind of InvalidTopic.
+const KafkaTopic = "Kafka topic"
+
 // Topic returns the topic that the row of a message has computed, or else that of the sink.
 func (m *Message) Topic(own string) string {
 	if a := m.Attributes; a != nil && a.HasTopic {
 		return a.Topic
 	}
 	return own
+}
+
+// IsPattern reports whether what a Kafka ingestor names stands for several topics.
+func IsPattern(name string) bool { return strings.Contains(name, "*") }
+
+// Selects reports whether what a Kafka ingestor names is a topic, or matches it.
+func Selects(name, topic string) bool {
+	matches, _ := path.Match(name, topic) // no topic has a slash or another special character
+	return matches || name == topic
+}
+
+// KafkaTopicFault returns why Kafka does not allow a topic, as a predicate; empty when it does.
+func KafkaTopicFault(topic string) string {
+	if topic == "" || len(topic) > 249 || strings.Trim(topic, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-") != "" {
+		return "may hold only 1 to 249 of the characters a-z, A-Z, 0-9, '.', '_' and '-'"
+	}
+	return ""
 }
 
 // InvalidTopic returns the failure of a topic that a row may have made. kind is such as "Kafka topic", and reason a predicate.
@@ -67,7 +89,7 @@ func (s *Strays) Judge(count int, record func(i int) (topic string, outcome *err
 		}
 		since, known := s.since[topic]
 		if !known {
-			s.since[topic] = now
+			s.since[strings.Clone(topic)] = now
 		}
 		if !known || now.Sub(since) < s.patience {
 			continue
@@ -79,7 +101,7 @@ func (s *Strays) Judge(count int, record func(i int) (topic string, outcome *err
 			*outcome = &RecordError{Cause: refusal}
 		}
 	}
-	if len(s.since) > mostStrays {
+	if s.last = strings.Clone(s.last); len(s.since) > mostStrays { // the memory of messages is not ours
 		maps.DeleteFunc(s.since, func(_ string, since time.Time) bool { return now.Sub(since) >= s.patience })
 	}
 }

@@ -29,8 +29,8 @@ type Inspection struct {
 	Notices []connector.Notice
 	// Pressed tells that memory pressure pauses the ingestor.
 	Pressed bool
-	// Assignment tells which consumer of a source takes which partitions; nil for other steps.
-	Assignment *connector.Assignment
+	// Assignment tells which consumer of a source takes which partitions, by topic; nil for other steps.
+	Assignment map[string]*connector.Assignment
 	// Traffic sums up the edges of the step, received ones first, by relay. It is complete also for a
 	// step that is not installed.
 	Traffic []holdings.Traffic

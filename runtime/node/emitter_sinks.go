@@ -9,14 +9,18 @@ import (
 	"nervix/runtime/connector"
 )
 
+// headerWriter is a confluent.Framer.
+type headerWriter interface {
+	Prepare(ctx context.Context) error
+	Append(to, payload []byte) ([]byte, error)
+}
+
 // framedSink puts a header before each payload but that of a tombstone.
 type framedSink struct {
 	connector.Sink
-	framer interface {
-		Prepare(ctx context.Context) error
-		Append(to, payload []byte) ([]byte, error)
-	}
-	buffer []byte
+	framer   headerWriter
+	subjects *subjects // nil where all topics have one schema
+	buffer   []byte
 }
 
 // Connect implements connector.ConnectingSink.
@@ -29,16 +33,24 @@ func (s *framedSink) Connect(ctx context.Context) error {
 
 // Publish implements connector.Sink. While the schema is missing or unfit the records wait: the fault is not theirs.
 func (s *framedSink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
-	if err := s.framer.Prepare(ctx); err != nil {
-		connector.Fill(outcomes, err)
-		return
+	var framers []headerWriter
+	if s.subjects != nil {
+		framers = s.subjects.prepare(ctx, s.framer, messages, outcomes)
+	} else {
+		connector.Fill(outcomes, s.framer.Prepare(ctx))
 	}
-	clear(outcomes)
 	framed := make([]connector.Message, 0, len(messages))
 	s.buffer = s.buffer[:0]
 	for i, message := range messages {
+		if outcomes[i] != nil {
+			continue
+		}
 		if message.Attributes == nil || !message.Attributes.Tombstone {
-			longer, err := s.framer.Append(s.buffer, message.Payload)
+			framer := s.framer
+			if framers != nil {
+				framer = framers[i]
+			}
+			longer, err := framer.Append(s.buffer, message.Payload)
 			if err != nil {
 				outcomes[i] = &connector.RecordError{Cause: err}
 				continue
@@ -46,6 +58,9 @@ func (s *framedSink) Publish(ctx context.Context, messages []connector.Message, 
 			message.Payload, s.buffer = longer[len(s.buffer):], longer
 		}
 		framed = append(framed, message)
+	}
+	if len(framed) == 0 {
+		return
 	}
 	published := make([]error, len(framed))
 	s.Sink.Publish(ctx, framed, published)

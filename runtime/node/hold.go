@@ -88,9 +88,9 @@ func (n *Ingestor) Cut(report *message.CutReport) {
 		report.Dropped, report.Rejected = report.Dropped+held.Dropped.Load(), report.Rejected+held.Rejected.Load()
 	}
 	if source, is := n.work.source.(connector.Grouped); is {
-		topicID, offsets := source.GroupOffsets()
-		for partition, next := range offsets {
-			report.Offsets = append(report.Offsets, message.GroupOffset{Ingestor: n.identity.Name, Partition: partition, Next: next, TopicID: topicID})
+		for _, at := range source.GroupOffsets() {
+			at.Ingestor = n.identity.Name
+			report.Offsets = append(report.Offsets, at)
 		}
 	}
 }

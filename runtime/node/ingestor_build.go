@@ -81,7 +81,7 @@ func (n *ingestor) compileDecoder(schema *revision.Schema) error {
 }
 
 // Assignment tells which consumer of the source takes which partitions; nil for other sources.
-func (n *Ingestor) Assignment() *connector.Assignment {
+func (n *Ingestor) Assignment() map[string]*connector.Assignment {
 	if source, is := n.work.source.(connector.Partitioned); is {
 		return source.Assignment()
 	}

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -84,10 +85,10 @@ func observeRuns(progress *watermark.Source, positions []connector.Position, tim
 	}
 	for len(positions) > 0 {
 		first, n := &positions[0], 1
-		for n < len(positions) && positions[n].Partition == first.Partition && positions[n].Offset >= positions[n-1].Offset {
+		for n < len(positions) && positions[n].Partition == first.Partition && positions[n].Lane == first.Lane && positions[n].Offset >= positions[n-1].Offset {
 			n++
 		}
-		progress.Observe(max(first.Partition, 0), first.Offset, positions[n-1].Offset, times[:n], marks)
+		progress.Observe(max(cmp.Or(first.Lane, first.Partition), 0), first.Offset, positions[n-1].Offset, times[:n], marks)
 		positions, times, marks = positions[n:], times[n:], marks[min(n, len(marks)):]
 	}
 }

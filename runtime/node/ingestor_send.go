@@ -130,7 +130,11 @@ func (o *refusalRoute) recordColumns(refused []refusedRecord) []arrow.Array {
 		record := &refused[i]
 		text(shape.RefusedRecordPayload, string(record.payload))
 		text(shape.RefusedRecordPayloadBase64, base64.StdEncoding.EncodeToString(record.payload))
-		text(shape.RefusedRecordSource, o.source)
+		if record.position != nil && strings.HasPrefix(o.source, driver.Kafka) {
+			text(shape.RefusedRecordSource, driver.Kafka+" "+record.position.Topic) // the ingestor may read several
+		} else {
+			text(shape.RefusedRecordSource, o.source)
+		}
 		text(shape.RefusedRecordReason, record.reason.Error())
 		exact.Append(true)
 		exact.ValueBuilder().(*array.Uint8Builder).AppendValues(record.payload, nil)

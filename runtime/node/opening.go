@@ -137,5 +137,9 @@ func makeSink(ctx context.Context, env *Environment, task *Task, plan *revision.
 	if err != nil || framer == nil {
 		return sink, err
 	}
-	return &framedSink{Sink: sink, framer: framer}, nil
+	framed := &framedSink{Sink: sink, framer: framer}
+	if framer.BySubject() {
+		framed.subjects = newSubjects(kafka.Topic, plan.Delivery, func(topic string) headerWriter { return framer.Of(topic) })
+	}
+	return framed, nil
 }

@@ -53,8 +53,10 @@ func mounting(t *testing.T, system connector.System) *Environment {
 // partitioned is a source that runs until its context ends.
 type partitioned struct{ assignment connector.Assignment }
 
-func (*partitioned) Ready() <-chan struct{}              { return nil }
-func (s *partitioned) Assignment() *connector.Assignment { return &s.assignment }
+func (*partitioned) Ready() <-chan struct{} { return nil }
+func (s *partitioned) Assignment() map[string]*connector.Assignment {
+	return map[string]*connector.Assignment{"t": &s.assignment}
+}
 func (*partitioned) Run(ctx context.Context, _ connector.Admission) error {
 	<-ctx.Done()
 	return nil
@@ -87,7 +89,7 @@ func TestSourcesAreOpenedLater(t *testing.T) {
 		require.Equal(t, []time.Duration{250 * time.Millisecond, 500 * time.Millisecond, time.Second}, told.delays)
 		require.ErrorIs(t, told.errs[2], failure.CodeSourceNotStarted)
 		require.EqualError(t, told.errs[2], "failed to initialize ingestor 'in': client 'c': setting 'file' is missing")
-		require.Same(t, &running.assignment, opened.(connector.Partitioned).Assignment())
+		require.Same(t, &running.assignment, opened.(connector.Partitioned).Assignment()["t"])
 		cancel()
 		require.NoError(t, <-done)
 	})

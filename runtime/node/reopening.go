@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
@@ -145,7 +146,7 @@ func (s *reopeningSource) hasStarted() bool {
 }
 
 // Assignment is that of the opened source; nil as long as there is none.
-func (s *reopeningSource) Assignment() *connector.Assignment {
+func (s *reopeningSource) Assignment() map[string]*connector.Assignment {
 	if opened := s.opened.Load(); opened != nil {
 		if partitioned, is := (*opened).(connector.Partitioned); is {
 			return partitioned.Assignment()
@@ -155,13 +156,13 @@ func (s *reopeningSource) Assignment() *connector.Assignment {
 }
 
 // GroupOffsets are those of the opened source.
-func (s *reopeningSource) GroupOffsets() (topicID []byte, offsets map[int32]int64) {
+func (s *reopeningSource) GroupOffsets() []message.GroupOffset {
 	if opened := s.opened.Load(); opened != nil {
 		if grouped, is := (*opened).(connector.Grouped); is {
 			return grouped.GroupOffsets()
 		}
 	}
-	return nil, nil
+	return nil
 }
 
 // watchedAdmission notes whether its source fails.

@@ -56,6 +56,7 @@ type Source struct {
 	at      int64
 
 	partitions map[int32]*partition
+	lanes      map[lane]int32
 	// latest is the latest time of all partitions, and since the running time at which it was read.
 	latest, since int64
 	pace          pace
@@ -115,7 +116,7 @@ type passed struct {
 func New(on clock.Clock, dated bool) *Source {
 	return &Source{
 		run: rand.Uint64() | 1, clock: on, dated: dated, causes: Starting, at: on.Now(), partitions: map[int32]*partition{},
-		latest: None, bound: None, quiet: None, given: None, pace: pace{began: None, live: None},
+		lanes: map[lane]int32{}, latest: None, bound: None, quiet: None, given: None, pace: pace{began: None, live: None},
 	}
 }
 
@@ -188,6 +189,25 @@ func (s *Source) partition(number int32) *partition {
 		s.partitions[number] = p
 	}
 	return p
+}
+
+// lane is a partition of one of several topics.
+type lane struct {
+	topic  string
+	number int32
+}
+
+// Lane returns the number, from 1 on, under which a source with several topics tells of a partition. It is kept here, because
+// another source takes over this progress when its client changes.
+func (s *Source) Lane(topic string, partition int32) (number int32) {
+	s.update(func() {
+		at := lane{topic, partition}
+		if s.lanes[at] == 0 {
+			s.lanes[at] = int32(len(s.lanes)) + 1
+		}
+		number = s.lanes[at]
+	})
+	return number
 }
 
 // Observe takes the times of consecutive rows of a partition, whose first and last offsets are given; both are 0

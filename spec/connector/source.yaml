@@ -34,7 +34,7 @@ sources:
   - variant: KafkaSource
     name: KAFKA
     owns_offsets: "p.ConsumerGroup == nil"
-    doc: A Kafka topic.
+    doc: "Kafka topics, separated by commas. In a name, `*` stands for any characters."
     clients: [{field: Client, type: KAFKA}]
     names: [{field: Topic, clause: TOPIC}, {field: ConsumerGroup, clause: CONSUMER GROUP, optional: true}]
     entities: [KAFKA_TOPIC]

@@ -39,11 +39,12 @@ structs:
     doc: FROM KAFKA by consumer group or by the domain's own offsets.
     fields:
       - {name: Client, type: string, ref: CLIENT, role: client, doc: A KAFKA client.}
-      - {name: Topic, type: string, pattern: external, doc: Verbatim topic.}
+      - {name: Topic, type: string, pattern: external, doc: "Verbatim topic, in which a star stands for any characters."}
       - {name: ConsumerGroup, type: "?string", pattern: external, doc: "Verbatim group; absent for OFFSET BY DOMAIN."}
       - {name: Instances, type: u64, bound: Instances, min: 1, doc: Members of the group.}
       - {name: Mode, type: SourceMode, only: [AckSequential, AckParallel, NoAckParallel], doc: "ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL."}
       - {name: Tombstones, type: Tombstones, doc: ON TOMBSTONE; SKIP when it is not written.}
+      - {name: Others, type: "[]string", pattern: external, doc: The topics that follow the first.}
   - name: HTTPSource
     doc: FROM HTTP, a poll.
     fields:

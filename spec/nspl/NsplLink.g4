@@ -40,7 +40,7 @@ ingestSource
     | jetStreamSource
     | redisStreamSource
     ;
-kafkaSource : KAFKA clientRef TOPIC externalName OFFSET BY kafkaOffset instances? tombstoneRule? ( MODE logMode )? ;
+kafkaSource : KAFKA clientRef TOPIC externalName ( ',' externalName )* OFFSET BY kafkaOffset instances? tombstoneRule? ( MODE logMode )? ;
 tombstoneRule : ON TOMBSTONE ( SKIP_WORD | KEEP | FAIL ) ;
 kafkaOffset : CONSUMER GROUP externalName | DOMAIN ;
 natsSource

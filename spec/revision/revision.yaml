@@ -331,7 +331,7 @@ structs:
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic filter.}, {name: Instances, type: u64, doc: Subscribers.}, {name: Persistent, type: bool, doc: The broker keeps the session between connections.}, {name: QoS, type: u8, doc: 0 or 1.}]
   - name: KafkaSource
     doc: Kafka topic.
-    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}, {name: ConsumerGroup, type: "?string", doc: Group that keeps the offsets; absent when the domain owns them.}, {name: Instances, type: u64, doc: Consumers.}, {name: Tombstones, type: Tombstones, doc: The rule for records without a value.}]
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}, {name: ConsumerGroup, type: "?string", doc: Group that keeps the offsets; absent when the domain owns them.}, {name: Instances, type: u64, doc: Consumers.}, {name: Tombstones, type: Tombstones, doc: The rule for records without a value.}, {name: Others, type: "[]string", doc: "Further topics. In any of them, and in Topic, a star stands for any characters."}]
   - name: PrometheusSource
     doc: Instant queries of a Prometheus server.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Query, type: string, doc: PromQL.}, {name: Every, type: i64, doc: Nanoseconds of domain time from one query to the next.}]

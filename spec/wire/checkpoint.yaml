@@ -17,6 +17,7 @@ structs:
       - {name: Consumers, type: u64, doc: Consumers of the last assignment.}
       - {name: Partitions, type: "[]PartitionOffset", doc: "Every partition of the log, ascending."}
       - {name: Cursor, type: string, doc: That of a poll. Its Topic names the client and the parameter.}
+      - {name: Others, type: "[]Offsets", doc: Those of the further topics of the source.}
   - name: Sessions
     doc: What the sources of a domain on one node have left at brokers, which cannot be asked for it.
     fields:

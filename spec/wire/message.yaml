@@ -720,6 +720,7 @@ structs:
       - {name: Partition, type: i32, doc: Its number.}
       - {name: Next, type: i64, doc: Offset of the first record that is not done; -1 when the ingestor does not know it.}
       - {name: TopicID, type: bytes, doc: Tells the topic from another one of the same name; empty when it is not known.}
+      - {name: Topic, type: string, doc: Empty for the only one that the ingestor names.}
   - name: CutQuestion
     doc: Asks for a piece of a pinned state.
     fields:

@@ -104,7 +104,7 @@ structs:
     fields:
       - {name: Client, type: string, doc: The client that names its brokers.}
       - {name: Group, type: string, doc: The group.}
-      - {name: Topic, type: string, doc: The topic.}
+      - {name: Topic, type: string, doc: "The topic, or a pattern of topics."}
   - name: Rewind
     doc: Where a consumer group stood at the cut of a backup. Each partition goes back there once, before it is read.
     fields:
@@ -112,6 +112,7 @@ structs:
       - {name: TopicID, type: bytes, doc: Tells the topic from another one of the same name; empty when it is not known.}
       - {name: Offsets, type: "[]RewindOffset", doc: Ascending. A partition without one goes back to its oldest record.}
       - {name: Done, type: "[]i32", doc: "The partitions that stay where the group has them, ascending."}
+      - {name: Topics, type: "[]string", doc: "Only of a pattern, whose Rewind stands for the topics that were made after the cut. These are known already."}
   - name: RewindOffset
     doc: The position in one partition.
     fields:
@@ -127,6 +128,7 @@ structs:
       - {name: Reader, type: GroupReader, doc: The group.}
       - {name: Partitions, type: "[]i32", doc: The partitions.}
       - {name: Of, type: u32, doc: The number of all partitions of the topic. The Rewind ends with the last of them.}
+      - {name: Topics, type: "[]string", doc: "Topics that a pattern matches. Each that is not known gets a Rewind without offsets, and Of counts those that are still to be told."}
   - name: Resource
     doc: A declared resource with the versions that were uploaded.
     fields:

@@ -20,12 +20,12 @@ type Checker struct{ Connectors connector.Checks }
 
 // Check refuses a fault unless the stored model has the same one.
 func (c Checker) Check(base, graph *registry.Graph, m model.Model, report *violation.Report) {
-	faults := c.faults(graph, m, report.Provisional)
+	faults := c.faults(graph, m, report)
 	if len(faults) == 0 {
 		return
 	}
 	stored, _ := base.Find(m.ModelKey())
-	before := c.faults(base, stored, report.Provisional)
+	before := c.faults(base, stored, report)
 	for _, fault := range faults {
 		if !slices.ContainsFunc(before, func(known failure.Placed) bool { return known.Error() == fault.Error() }) {
 			report.Add(fault.Where().Path, fault)
@@ -38,7 +38,7 @@ func (c Checker) Stored(graph *registry.Graph, m model.Model) (texts []string) {
 	for _, warning := range Warnings(m) {
 		texts = append(texts, Text(warning))
 	}
-	for _, fault := range c.faults(graph, m, false) {
+	for _, fault := range c.faults(graph, m, &violation.Report{}) {
 		text := fault.Error()
 		if errors.Is(fault, failure.CodeUnfitTopic) || errors.Is(fault, failure.CodeMisplacedClause) {
 			text = violation.Owner(m.ModelKey()) + ": " + text
@@ -49,7 +49,7 @@ func (c Checker) Stored(graph *registry.Graph, m model.Model) (texts []string) {
 }
 
 // faults leaves out what a later statement can repair if the graph is provisional.
-func (c Checker) faults(graph *registry.Graph, m model.Model, provisional bool) []failure.Placed {
+func (c Checker) faults(graph *registry.Graph, m model.Model, report *violation.Report) []failure.Placed {
 	if client, is := m.(*model.Client); is {
 		return templates(graph.Domain(), client)
 	}
@@ -57,8 +57,8 @@ func (c Checker) faults(graph *registry.Graph, m model.Model, provisional bool) 
 	if !is {
 		return nil
 	}
-	faults := slices.Concat(s.unfitClient(graph), s.unfitCatalog(graph), s.unfitTopic(), s.unfitNames(graph))
-	if !provisional {
+	faults := slices.Concat(s.unfitClient(graph), s.unfitCatalog(graph), s.unfitTopics(report.Upgrading), s.unfitNames(graph))
+	if !report.Provisional {
 		faults = append(faults, c.sharedIDs(graph, s)...)
 	}
 	return faults

@@ -25,6 +25,7 @@ type step struct {
 	client    catalogue.Client
 	further   []catalogue.Client
 	externals []catalogue.External
+	kafka     *model.KafkaSource
 	instances uint64
 	confirms  bool
 }
@@ -41,6 +42,7 @@ func (c Checker) step(m model.Model) (s step, is bool) {
 			Rules: c.Connectors.SourceRules[use.Name], check: c.Connectors.Sources[use.Name],
 			path: "source.", externals: use.Externals, instances: use.Instances, confirms: sequential || parallel,
 		}
+		s.kafka, _ = m.Source.(*model.KafkaSource)
 	case *model.Emitter:
 		use := catalogue.UseSink(m.Sink)
 		_, unconfirmed := use.Mode.(*model.SinkNoAck)
@@ -115,16 +117,39 @@ func (s step) unfitCatalog(graph *registry.Graph) []failure.Placed {
 	return s.unfitClient(graph)
 }
 
-// unfitTopic returns why the system never takes the first name of the step.
-func (s step) unfitTopic() []failure.Placed {
+// topics returns the first name of the step, and those that follow it in its clause.
+func (s step) topics() []catalogue.External {
+	topics := s.externals[:1:1]
+	if s.kafka != nil {
+		for i, name := range s.kafka.Others {
+			topics = append(topics, catalogue.External{Path: fmt.Sprintf("others[%d]", i), Clause: topics[0].Clause, Name: name})
+		}
+	}
+	return topics
+}
+
+// unfitTopics returns why the system never takes the topics of the step. upgrading tells that a node may know only single ones.
+func (s step) unfitTopics(upgrading bool) (faults []failure.Placed) {
 	if s.Topic == nil {
 		return nil
 	}
-	topic := s.externals[0]
-	if reason := s.Topic(topic.Name); reason != "" {
-		return []failure.Placed{&failure.UnfitTopic{Clause: topic.Clause, Reason: reason, Place: failure.AtPath(s.path + topic.Path)}}
+	topics := s.topics()
+	for i, topic := range topics {
+		reason, place := s.Topic(topic.Name), failure.AtPath(s.path+topic.Path)
+		switch pattern := s.kafka != nil && connector.IsPattern(topic.Name); {
+		case reason != "":
+		case slices.ContainsFunc(topics[:i], func(earlier catalogue.External) bool { return earlier.Name == topic.Name }):
+			reason = "names '" + topic.Name + "' twice"
+		case pattern && s.kafka.ConsumerGroup == nil:
+			reason = "may hold * only with OFFSET BY CONSUMER GROUP; with OFFSET BY DOMAIN, list the topics"
+		case upgrading && (pattern || i > 0):
+			return append(faults, &failure.ReleasePending{Feature: "a list or pattern of Kafka topics", Place: place})
+		}
+		if reason != "" {
+			faults = append(faults, &failure.UnfitTopic{Clause: topic.Clause, Reason: reason, Place: place})
+		}
 	}
-	return nil
+	return faults
 }
 
 // unfitNames returns why the connector could never use names of the step with its client.

@@ -27,6 +27,9 @@ func DrawOffsets(t *rapid.T, depth int) *checkpoint.Offsets {
 			return *DrawPartitionOffset(t, depth-1)
 		}),
 		Cursor: canonicaltest.Text().Draw(t, "Cursor"),
+		Others: canonicaltest.List(t, "Others", 0, max(0, min(3, depth)), func() checkpoint.Offsets {
+			return *DrawOffsets(t, depth-1)
+		}),
 	}
 }
 

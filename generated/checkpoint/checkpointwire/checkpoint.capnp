@@ -20,6 +20,8 @@ struct Offsets {
   # Every partition of the log, ascending.
   cursor @6 :Text;
   # That of a poll. Its Topic names the client and the parameter.
+  others @7 :List(Offsets);
+  # Those of the further topics of the source.
 }
 
 struct Sessions {

@@ -1741,6 +1741,7 @@ func DrawGroupOffset(t *rapid.T, _ int) *message.GroupOffset {
 		Partition: rapid.Int32().Draw(t, "Partition"),
 		Next:      rapid.Int64().Draw(t, "Next"),
 		TopicID:   rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "TopicID"),
+		Topic:     canonicaltest.Text().Draw(t, "Topic"),
 	}
 }
 

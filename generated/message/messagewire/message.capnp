@@ -1215,6 +1215,8 @@ struct GroupOffset {
   # Offset of the first record that is not done; -1 when the ingestor does not know it.
   topicId @3 :Data;
   # Tells the topic from another one of the same name; empty when it is not known.
+  topic @4 :Text;
+  # Empty for the only one that the ingestor names.
 }
 
 struct CutQuestion {

@@ -2638,6 +2638,9 @@ func DrawKafkaSource(t *rapid.T, depth int) *model.KafkaSource {
 			}
 		}(),
 		Tombstones: model.Tombstones(rapid.Uint8Range(0, 2).Draw(t, "Tombstones")),
+		Others: canonicaltest.List(t, "Others", 0, 3, func() string {
+			return rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Others")
+		}),
 	}
 }
 

@@ -1935,7 +1935,7 @@ struct KafkaSource {
   client @0 :Text;
   # A KAFKA client.
   topic @1 :Text;
-  # Verbatim topic.
+  # Verbatim topic, in which a star stands for any characters.
   consumerGroupPresent @2 :Bool;
   # Whether consumerGroup has a value.
   consumerGroup @3 :Text;
@@ -1946,6 +1946,8 @@ struct KafkaSource {
   # ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL.
   tombstones @6 :Tombstones;
   # ON TOMBSTONE; SKIP when it is not written.
+  others @7 :List(Text);
+  # The topics that follow the first.
 }
 
 struct HTTPSource {

@@ -205,6 +205,9 @@ func DrawRewind(t *rapid.T, depth int) *record.Rewind {
 		Done: canonicaltest.List(t, "Done", 0, 3, func() int32 {
 			return rapid.Int32().Draw(t, "Done")
 		}),
+		Topics: canonicaltest.List(t, "Topics", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Topics")
+		}),
 	}
 }
 
@@ -242,6 +245,9 @@ func DrawFinishRewind(t *rapid.T, depth int) *record.FinishRewind {
 			return rapid.Int32().Draw(t, "Partitions")
 		}),
 		Of: rapid.Uint32().Draw(t, "Of"),
+		Topics: canonicaltest.List(t, "Topics", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Topics")
+		}),
 	}
 }
 

@@ -190,7 +190,7 @@ struct GroupReader {
   group @1 :Text;
   # The group.
   topic @2 :Text;
-  # The topic.
+  # The topic, or a pattern of topics.
 }
 
 struct Rewind {
@@ -204,6 +204,9 @@ struct Rewind {
   # Ascending. A partition without one goes back to its oldest record.
   done @3 :List(Int32);
   # The partitions that stay where the group has them, ascending.
+  topics @4 :List(Text);
+  # Only of a pattern, whose Rewind stands for the topics that were made after the cut. These are
+  # known already.
 }
 
 struct RewindOffset {
@@ -230,6 +233,9 @@ struct FinishRewind {
   # The partitions.
   of @6 :UInt32;
   # The number of all partitions of the topic. The Rewind ends with the last of them.
+  topics @7 :List(Text);
+  # Topics that a pattern matches. Each that is not known gets a Rewind without offsets, and Of
+  # counts those that are still to be told.
 }
 
 struct Resource {

@@ -1653,6 +1653,9 @@ func DrawKafkaSource(t *rapid.T, depth int) *revision.KafkaSource {
 		}),
 		Instances:  rapid.Uint64().Draw(t, "Instances"),
 		Tombstones: revision.Tombstones(rapid.Uint8Range(0, 2).Draw(t, "Tombstones")),
+		Others: canonicaltest.List(t, "Others", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Others")
+		}),
 	}
 }
 

@@ -1357,6 +1357,8 @@ struct KafkaSource {
   # Consumers.
   tombstones @5 :Tombstones;
   # The rule for records without a value.
+  others @6 :List(Text);
+  # Further topics. In any of them, and in Topic, a star stands for any characters.
 }
 
 struct PrometheusSource {

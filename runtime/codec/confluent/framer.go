@@ -49,6 +49,14 @@ func (s *Schemas) Framer(topic string) (*Framer, error) {
 	return framing, nil
 }
 
+// BySubject reports whether each topic has a schema of its own.
+func (s *Framer) BySubject() bool { return s.id == 0 }
+
+// Of returns the Framer of another topic, which is not prepared yet.
+func (s *Framer) Of(topic string) *Framer {
+	return &Framer{schemas: s.schemas, catalog: s.catalog, id: s.id, subject: topic + "-value"}
+}
+
 // Append appends a payload behind its header. It fails for a record that the registered schema cannot hold.
 func (s *Framer) Append(to, payload []byte) ([]byte, error) {
 	to = append(to, s.header...)

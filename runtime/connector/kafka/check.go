@@ -1,7 +1,7 @@
 package kafka
 
 import (
-	"regexp"
+	"strings"
 
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
@@ -25,14 +25,10 @@ func CheckSink(client *revision.Client, confirmed bool) error {
 	return nil
 }
 
-var topicName = regexp.MustCompile(`^[a-zA-Z0-9._-]+$`)
-
-// Rules are those of ingestors and emitters.
-func Rules() connector.Rules {
-	return connector.Rules{Topic: func(name string) string {
-		if len(name) <= 249 && topicName.MatchString(name) {
-			return ""
-		}
-		return "may hold only 1 to 249 of the characters a-z, A-Z, 0-9, '.', '_' and '-'"
-	}}
+// SourceRules are those of ingestors.
+func SourceRules() connector.Rules {
+	return connector.Rules{Topic: func(name string) string { return connector.KafkaTopicFault(strings.ReplaceAll(name, "*", "_")) }}
 }
+
+// SinkRules are those of emitters.
+func SinkRules() connector.Rules { return connector.Rules{Topic: connector.KafkaTopicFault} }

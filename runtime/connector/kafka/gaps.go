@@ -12,11 +12,19 @@ import (
 type gaps struct {
 	notices *connector.Notices
 	topic   string
+	skips   *skips
 
 	mu   sync.Mutex
 	last map[int32]jump // by partition
-	// passed holds the records that lay before the beginning of each partition without an offset.
+	// passed holds the records that lay before the beginning of each partition without an offset. The lock of skips guards it.
 	passed map[int32]int64
+}
+
+// skips sums up what a source has passed in all of its topics.
+type skips struct {
+	sync.Mutex
+	topics  string
+	records int64
 }
 
 // jump leads from the offset that was due to that at which reading goes on.
@@ -61,23 +69,21 @@ func (g *gaps) replaced() {
 // skipped tells of the records that a reader without offsets leaves out. They are no gap, because an earlier reader may
 // have had them. Behind such a reader they are a warning, which stands as long as the source.
 func (g *gaps) skipped(starts, beginnings map[int32]int64, warn bool) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
+	g.skips.Lock()
+	defer g.skips.Unlock()
+	more := int64(0)
 	for partition, at := range beginnings {
-		g.passed[partition] = max(0, at-starts[partition])
+		passed := max(0, at-starts[partition])
+		more, g.passed[partition] = more+passed-g.passed[partition], passed
 	}
-	var records int64
-	for _, passed := range g.passed {
-		records += passed
-	}
-	if records == 0 {
+	if g.skips.records += more; more == 0 {
 		return
 	}
 	tell := g.notices.Show
 	if warn {
 		tell = g.notices.Warn
 	}
-	tell("skipped at start", fmt.Sprintf("the ingestor began without offsets in topic '%s', and skips %d record(s) that it held", g.topic, records))
+	tell("skipped at start", fmt.Sprintf("the ingestor began without offsets in topic '%s', and skips %d record(s) that it held", g.skips.topics, g.skips.records))
 }
 
 // repeated tells the log that a group which has read before goes back to the oldest records, for lack of offsets.

@@ -2,7 +2,6 @@ package kafka
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -15,7 +14,6 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
-	"nervix/runtime/connector"
 )
 
 const (
@@ -28,19 +26,17 @@ const (
 // groupMember is a member of a consumer group.
 type groupMember struct {
 	*member
-	// ends are those of the partitions before the source was ready. What is written later is never skipped.
-	ends    map[int32]int64
-	topic   kadm.TopicID
 	made    chan struct{} // closed when the client is known; callbacks may come earlier
 	joining atomic.Bool
 	// instanceID is nil for a dynamic member.
 	instanceID *string
+	rebalanced bool // it belongs to the callbacks
 }
 
-func (g *groupMember) options(watch *watch) []kgo.Opt {
+func (g *groupMember) options(watch *watch, topics []string) []kgo.Opt {
 	s := g.source
 	options := append(
-		s.clientOptions(watch), kgo.ConsumerGroup(*s.plan.ConsumerGroup), kgo.ConsumeTopics(s.plan.Topic), kgo.BlockRebalanceOnPoll(),
+		s.clientOptions(watch), kgo.ConsumerGroup(*s.plan.ConsumerGroup), kgo.ConsumeTopics(topics...), kgo.BlockRebalanceOnPoll(),
 		kgo.OnPartitionsAssigned(g.assigned), kgo.OnPartitionsRevoked(g.revoked), kgo.OnPartitionsLost(g.lost),
 		kgo.AdjustFetchOffsetsFn(g.locate), kgo.WithHooks(g),
 	)
@@ -53,18 +49,15 @@ func (g *groupMember) options(watch *watch) []kgo.Opt {
 	return append(options, kgo.DisableAutoCommit())
 }
 
-// runMember waits for the topic, then takes part in the group. created tells that the topic is younger than the source.
-func (s *source) runMember(ctx context.Context, instance uint64, created bool) (err error) {
-	g := &groupMember{member: newMember(s), made: make(chan struct{}), instanceID: s.instanceID(instance)}
+// join takes part in the group.
+func (g *groupMember) join(ctx context.Context, topics []string) (err error) {
+	s := g.source
 	watch := &watch{changed: func(err error) { s.Report(err, retryDelay(1)) }}
-	if err = g.awaitTopic(ctx, watch, created); err != nil {
-		return err
-	}
 	life, cut := context.WithCancel(context.WithoutCancel(ctx))
 	var cutting sync.WaitGroup
 	defer cutting.Wait()
 	defer cut()
-	if g.client, err = kgo.NewClient(append(g.options(watch), kgo.WithContext(life))...); err != nil {
+	if g.client, err = kgo.NewClient(append(g.options(watch, topics), kgo.WithContext(life))...); err != nil {
 		return s.Unavailable(err)
 	}
 	g.progress = groupProgress{g.client}
@@ -75,130 +68,93 @@ func (s *source) runMember(ctx context.Context, instance uint64, created bool) (
 	return g.run(ctx)
 }
 
-// awaitTopic notes the topic and the ends of its partitions once it exists. A group that subscribed to a missing topic
-// would not notice its creation for minutes, and would not say why nothing arrives.
-func (g *groupMember) awaitTopic(ctx context.Context, watch *watch, created bool) error {
-	s := g.source
-	client, err := kgo.NewClient(append(s.clientOptions(watch), kgo.MetadataMinAge(probeAge))...)
-	if err != nil {
-		return s.Unavailable(err)
-	}
-	defer client.Close()
-	backoff := connector.NewBackoff(connector.DefaultRetry)
-	for {
-		g.topic, err = findTopic(ctx, client, s.plan.Topic)
-		// A topic that was missing holds nothing but new records.
-		if errors.Is(err, failure.CodeExternalMissing) {
-			created = true
-			s.known.miss()
-		} else if err == nil && !created {
-			g.ends, err = s.ends(ctx, client)
-		}
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-		if err == nil {
-			if s.known.readAnother(g.topic) {
-				s.partitions.replace(g.topic)
-			}
-			s.partitions.meet(g.topic, g.ends)
-			s.Report(nil, 0)
-			s.MarkReady()
-			return nil
-		}
-		delay := backoff.Next()
-		s.Report(watch.cause(err), delay)
-		s.MarkReady()
-		if !clock.Sleep(ctx, delay) {
-			return context.Cause(ctx)
-		}
+// assigned asks for one rebalance if a static member may have found other topics than its predecessor. A broker makes none for that.
+func (g *groupMember) assigned(ctx context.Context, client *kgo.Client, partitions map[string][]int32) {
+	g.member.assigned(ctx, client, partitions)
+	if g.instanceID != nil && g.source.several && !g.rebalanced {
+		g.rebalanced = true
+		client.ForceRebalance()
 	}
 }
 
-// ends returns for each partition the offset up to which no transaction is open.
-func (s *source) ends(ctx context.Context, client *kgo.Client) (map[int32]int64, error) {
-	limit, cancel := context.WithTimeout(ctx, probeTimeout)
-	defer cancel()
-	return s.listed(kadm.NewClient(client).ListCommittedOffsets(limit, s.plan.Topic))
-}
-
-// locate decides where partitions begin that have no committed offset, or one that was deleted. That is committed
-// before anything is read: after a restart an end would lie behind the records that were not settled, and a gap
-// would count twice.
+// locate is locateIn for each topic.
 func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]kgo.Offset) (map[string]map[int32]kgo.Offset, error) {
 	<-g.made
-	s, offsets := g.source, assigned[g.source.plan.Topic]
-	if err := g.goBack(ctx, offsets); err != nil {
-		return nil, err
+	for topic, offsets := range assigned {
+		if err := g.locateIn(ctx, g.source.topic(topic), offsets); err != nil {
+			return nil, err
+		}
 	}
-	starts, resumes := g.bounds(ctx, offsets)
+	g.recovered()
+	return assigned, nil
+}
+
+// locateIn decides where partitions begin that have no committed offset, or one that was deleted. That is committed
+// before anything is read: after a restart an end would lie behind the records that were not settled, and a gap
+// would count twice.
+func (g *groupMember) locateIn(ctx context.Context, p *partitions, offsets map[int32]kgo.Offset) error {
+	s := g.source
+	id, ends := p.met()
+	if err := g.goBack(ctx, p, id, offsets); err != nil {
+		return err
+	}
+	// Without the starts the client library finds a deleted offset, and the first record behind it shows the gap.
+	var starts map[int32]int64
+	if s.reset != resetNone {
+		starts, _ = p.offsets(ctx, kadm.NewClient(g.client).ListStartOffsets)
+	}
 	var before []*kgo.Record
 	var unknown []int32
 	beginnings := map[int32]int64{}
-	atEnd := s.reset == resetEnd && (s.skips || !s.known.old)
+	atEnd := s.reset == resetEnd && (s.skips || !p.known.old)
 	for partition, offset := range offsets {
 		committed := offset.EpochOffset().Offset
 		at := committed
 		switch {
 		case at < 0 && s.reset == resetNone:
-			return nil, &failure.NoOffset{Topic: s.plan.Topic}
+			return &failure.NoOffset{Topic: p.topic}
 		case at < 0:
 			if unknown = append(unknown, partition); atEnd {
-				at = g.ends[partition]
+				at = max(ends[partition], starts[partition])
 			} else if s.reset == resetEnd {
 				at = starts[partition]
 			}
-			if !s.known.old {
+			if !p.known.old {
 				beginnings[partition] = at
 			} else if atEnd && at > starts[partition] {
-				s.partitions.gaps.forgotten(partition, at)
+				p.gaps.forgotten(partition, at)
 			}
 		case at < starts[partition]:
-			at = max(starts[partition], resumes[partition])
-			s.partitions.gaps.deleted(partition, committed, at)
+			if at = starts[partition]; s.skips {
+				at = max(at, ends[partition])
+			}
+			p.gaps.deleted(partition, committed, at)
 		}
 		if at != committed {
 			offsets[partition] = kgo.NewOffset().At(at)
-			before = append(before, s.recordBefore(partition, at))
+			before = append(before, p.recordBefore(partition, at))
 		}
 		// The client library begins at the oldest record, and a backup must know that before one has come.
 		if start, listed := starts[partition]; at < 0 && listed {
 			at = start
 		}
-		s.partitions.begin(partition, at)
+		p.begin(partition, at)
 	}
-	if s.partitions.gaps.skipped(starts, beginnings, s.known.follows); len(before) > 0 {
+	if p.gaps.skipped(starts, beginnings, p.known.follows); len(before) > 0 {
 		if err := g.client.CommitRecords(ctx, before...); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	if slices.Sort(unknown); len(unknown) > 0 && s.known.old && !atEnd {
-		s.partitions.gaps.repeated(unknown)
+	if slices.Sort(unknown); len(unknown) > 0 && p.known.old && !atEnd {
+		p.gaps.repeated(unknown)
 	}
-	s.known.remember(g.topic)
-	g.recovered()
-	return assigned, nil
+	p.known.remember(id)
+	return nil
 }
 
 // recordBefore returns what must be committed for a group to go on at an offset.
-func (s *source) recordBefore(partition int32, offset int64) *kgo.Record {
-	return &kgo.Record{Topic: s.plan.Topic, Partition: partition, Offset: offset - 1, LeaderEpoch: -1}
-}
-
-// bounds returns the starts of the partitions, and their ends if a deleted offset is to skip there. Without an answer
-// the client library finds a deleted offset, and the first record behind it shows the gap.
-func (g *groupMember) bounds(ctx context.Context, assigned map[int32]kgo.Offset) (starts, ends map[int32]int64) {
-	s := g.source
-	if len(assigned) == 0 || s.reset == resetNone {
-		return nil, nil
-	}
-	limit, cancel := context.WithTimeout(ctx, probeTimeout)
-	defer cancel()
-	starts, _ = s.listed(kadm.NewClient(g.client).ListStartOffsets(limit, s.plan.Topic))
-	if s.skips {
-		ends = g.ends // what was written since the start of the source is never skipped
-	}
-	return starts, ends
+func (p *partitions) recordBefore(partition int32, offset int64) *kgo.Record {
+	return &kgo.Record{Topic: p.topic, Partition: partition, Offset: offset - 1, LeaderEpoch: -1}
 }
 
 // revoked lets the records on their way be committed first, so that the next owner does not repeat them.

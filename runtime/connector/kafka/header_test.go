@@ -29,7 +29,7 @@ func TestATimestampBeyondDatetimeIsNone(t *testing.T) {
 		if known {
 			want = time.UnixMilli(milliseconds)
 		}
-		require.Equal(t, want, taken{record: fetchedAt(t, milliseconds)}.position().Time, milliseconds)
+		require.Equal(t, want, taken{record: fetchedAt(t, milliseconds), at: &partition{}}.position().Time, milliseconds)
 	}
 }
 

@@ -35,9 +35,9 @@ func notesAbsence(entry checkpoint.Session) bool {
 	return len(entry.Filters) > 0 && strings.HasPrefix(entry.Filters[0], absent)
 }
 
-func newKnownReader(config connector.SourceConfig, plan *revision.KafkaSource) *knownReader {
+func newKnownReader(config connector.SourceConfig, plan *revision.KafkaSource, topic string) *knownReader {
 	k := &knownReader{sessions: cmp.Or(config.Sessions, &connector.Sessions{}), notices: config.Notices, entry: checkpoint.Session{
-		Address: connector.SettingsOf(config.Client).Get("bootstrap.servers"), ID: plan.Topic + " ", // a topic has no blank
+		Address: connector.SettingsOf(config.Client).Get("bootstrap.servers"), ID: topic + " ", // a topic has no blank
 	}}
 	if plan.ConsumerGroup != nil {
 		k.entry.ID += *plan.ConsumerGroup

@@ -35,14 +35,26 @@ type ledger struct {
 	writing chan struct{} // has an element during a write
 	saved   uint64        // the marks that are durable; it belongs to the writer
 
+	topics []string
+
 	mu      sync.Mutex
-	offsets *checkpoint.Offsets // never changed, only replaced
-	marks   uint64              // counts the advances of the offsets
+	offsets map[string]*checkpoint.Offsets // each is never changed, only replaced
+	marks   uint64                         // counts the advances of the offsets
 }
 
-func newLedger(ctx context.Context, keeper connector.OffsetStore) (*ledger, error) {
-	offsets, err := keeper.Load(ctx)
-	return &ledger{keeper: keeper, writing: make(chan struct{}, 1), offsets: offsets}, err
+func newLedger(ctx context.Context, keeper connector.OffsetStore, topics ...string) (*ledger, error) {
+	l := &ledger{keeper: keeper, writing: make(chan struct{}, 1), topics: topics, offsets: map[string]*checkpoint.Offsets{}}
+	saved, err := keeper.Load(ctx)
+	if saved != nil {
+		first := *saved
+		if first.Others = nil; len(topics) == 1 {
+			l.offsets[topics[0]] = &first // those of another topic still tell that the ingestor has read before
+		}
+		for _, offsets := range append([]checkpoint.Offsets{first}, saved.Others...) {
+			l.offsets[offsets.Topic] = &offsets
+		}
+	}
+	return l, err
 }
 
 // commit saves the offsets behind the records. When it fails, they stay marked.
@@ -54,18 +66,22 @@ func (l *ledger) commit(ctx context.Context, records []*kgo.Record) error {
 func (l *ledger) mark(records []*kgo.Record) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.offsets = advance(l.offsets, records)
+	if len(records) > 0 { // a consumer has one topic
+		l.offsets[records[0].Topic] = advance(l.offsets[records[0].Topic], records)
+	}
 	l.marks++
 }
 
 // flush returns when what is marked now is saved.
 func (l *ledger) flush(ctx context.Context) error {
-	_, wanted := l.state()
+	l.mu.Lock()
+	wanted := l.marks
+	l.mu.Unlock()
 	return l.write(ctx, func() error {
 		if l.saved >= wanted {
 			return nil
 		}
-		offsets, marks := l.state()
+		offsets, marks := l.record(nil)
 		err := l.keeper.Save(ctx, offsets)
 		if err == nil {
 			l.saved = marks
@@ -88,12 +104,13 @@ func (l *ledger) write(ctx context.Context, save func() error) error {
 // adopt makes other offsets durable, then current. What is being consumed goes on meanwhile.
 func (l *ledger) adopt(ctx context.Context, next *checkpoint.Offsets, busy []int32) error {
 	return l.write(ctx, func() error {
-		if err := l.keeper.Save(ctx, follow(l.current(), next, busy)); err != nil {
+		all, _ := l.record(follow(l.current(next.Topic), next, busy))
+		if err := l.keeper.Save(ctx, all); err != nil {
 			return err
 		}
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		l.offsets = follow(l.offsets, next, busy)
+		l.offsets[next.Topic] = follow(l.offsets[next.Topic], next, busy)
 		return nil
 	})
 }
@@ -121,16 +138,29 @@ func follow(present, next *checkpoint.Offsets, busy []int32) *checkpoint.Offsets
 
 func samePartition(a, b checkpoint.PartitionOffset) bool { return a.Partition == b.Partition }
 
-// current returns the offsets; nil before the first were saved.
-func (l *ledger) current() *checkpoint.Offsets {
-	offsets, _ := l.state()
-	return offsets
-}
-
-func (l *ledger) state() (offsets *checkpoint.Offsets, marks uint64) {
+// current returns the offsets of a topic; nil before the first were saved.
+func (l *ledger) current(topic string) *checkpoint.Offsets {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.offsets, l.marks
+	return l.offsets[topic]
+}
+
+// record returns what is saved for all topics, with the given offsets in place of the current ones of theirs.
+func (l *ledger) record(with *checkpoint.Offsets) (_ *checkpoint.Offsets, marks uint64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	var all []checkpoint.Offsets
+	for _, topic := range l.topics {
+		if with != nil && with.Topic == topic {
+			all = append(all, *with)
+		} else if l.offsets[topic] != nil {
+			all = append(all, *l.offsets[topic])
+		}
+	}
+	if len(all) > 1 {
+		all[0].Others = all[1:]
+	}
+	return &all[0], l.marks
 }
 
 // advance returns the offsets behind records.

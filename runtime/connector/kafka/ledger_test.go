@@ -29,7 +29,7 @@ func TestConsumersShareWritesOfTheLedger(t *testing.T) {
 		for partition := range int32(consumers) {
 			disk.offsets.Partitions = append(disk.offsets.Partitions, checkpoint.PartitionOffset{Partition: partition})
 		}
-		l, err := newLedger(t.Context(), disk)
+		l, err := newLedger(t.Context(), disk, "")
 		require.NoError(t, err)
 		done := make(chan error, consumers)
 		for partition := range int32(consumers) {

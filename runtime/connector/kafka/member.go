@@ -17,11 +17,13 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar/header"
 	"nervix/runtime/connector"
+	"nervix/runtime/watermark"
 )
 
 // taken is a record with the tenure of its partition at the time it was taken.
 type taken struct {
 	record *kgo.Record
+	at     *partition
 	tenure uint64
 	log    *ack.Log
 	// done tells that the graph needs the record no more; it only waits for its commit.
@@ -58,42 +60,48 @@ type member struct {
 	// tenures numbers the ownership of the partitions, 0 for one that is not owned. The lock is
 	// held over a commit: a partition is not given up in the middle of one.
 	mu      sync.Mutex
-	tenures map[int32]uint64
+	tenures map[*partition]uint64
 	tenure  uint64
 }
 
 func newMember(s *source) *member {
 	return &member{
 		source: s, backoff: connector.NewBackoff(s.delivery.Retry), flights: connector.NewFlights(s.delivery, s.window),
-		tenures: map[int32]uint64{}, busy: make(chan struct{}, 1),
+		tenures: map[*partition]uint64{}, busy: make(chan struct{}, 1),
 	}
 }
 
 func (m *member) assigned(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	for _, partition := range partitions[m.source.plan.Topic] {
-		m.tenure++
-		m.tenures[partition] = m.tenure
+	for topic, numbers := range partitions {
+		for _, at := range m.source.topic(topic).assign(m, numbers) {
+			m.tenure++
+			m.tenures[at] = m.tenure
+		}
 	}
-	m.source.partitions.assign(m, partitions[m.source.plan.Topic])
+	for _, p := range m.source.allTopics() {
+		p.rebalanced()
+	}
+	m.source.config.Progress.Stall(watermark.Joining, false)
 }
 
 // lost gives partitions up without a commit.
 func (m *member) lost(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	for _, partition := range partitions[m.source.plan.Topic] {
-		delete(m.tenures, partition)
+	for topic, numbers := range partitions {
+		for _, at := range m.source.topic(topic).release(m, numbers) {
+			delete(m.tenures, at)
+		}
 	}
-	m.source.partitions.release(m, partitions[m.source.plan.Topic])
 }
 
 // owned keeps the records whose partitions have not changed hands. m.mutex is held.
 func (m *member) owned(group []taken) []taken {
 	kept := group[:0]
 	for _, t := range group {
-		if t.tenure != 0 && m.tenures[t.record.Partition] == t.tenure {
+		if t.tenure != 0 && m.tenures[t.at] == t.tenure {
 			kept = append(kept, t)
 		}
 	}
@@ -141,8 +149,8 @@ func (m *member) gather(ctx context.Context, records int) error {
 			return err
 		}
 	}
-	m.source.partitions.progress.Begin()
-	defer m.source.partitions.progress.End()
+	m.source.config.Progress.Begin()
+	defer m.source.config.Progress.End()
 	_, wait := connector.GroupBounds(m.source.delivery)
 	m.arrived.Store(time.Now().UnixNano())
 	limit, cancel := context.WithTimeout(ctx, wait)
@@ -166,12 +174,12 @@ func (m *member) occupy(on bool) {
 	switch {
 	case on == m.occupied:
 	case on:
-		m.source.partitions.progress.Begin()
+		m.source.config.Progress.Begin()
 		m.busy <- struct{}{}
 		m.open = m.stillOwned(m.open)
 	default:
 		<-m.busy
-		m.source.partitions.progress.End()
+		m.source.config.Progress.End()
 	}
 	m.occupied = on
 }
@@ -185,7 +193,7 @@ func (m *member) poll(ctx context.Context, records int) error {
 	}
 	fetches.EachError(func(topic string, _ int32, err error) {
 		if loss, is := errors.AsType[*kgo.ErrDataLoss](err); is {
-			m.source.partitions.diverged(loss)
+			m.source.topic(loss.Topic).diverged(loss)
 		} else if ctx.Err() == nil {
 			m.fail(missing(err, topic), retryDelay(1))
 			if m.source.plan.ConsumerGroup != nil && errors.Is(err, kerr.UnknownTopicID) || m.source.ownership != nil && errors.Is(err, kerr.FencedInstanceID) {
@@ -199,7 +207,7 @@ func (m *member) poll(ctx context.Context, records int) error {
 	for _, fetch := range fetches {
 		for _, topic := range fetch.Topics {
 			for i := range topic.Partitions {
-				size += m.take(topic.TopicID, topic.Partitions[i].LogStartOffset, topic.Partitions[i].Records)
+				size += m.take(m.source.topic(topic.Topic), topic.TopicID, topic.Partitions[i].LogStartOffset, topic.Partitions[i].Records)
 			}
 		}
 	}
@@ -208,15 +216,21 @@ func (m *member) poll(ctx context.Context, records int) error {
 }
 
 // take adds records of one partition to the group and returns their size. m.mu is held.
-func (m *member) take(topic [16]byte, start int64, records []*kgo.Record) (size int64) {
-	if len(records) == 0 || m.tenures[records[0].Partition] == 0 {
+func (m *member) take(p *partitions, topic [16]byte, start int64, records []*kgo.Record) (size int64) {
+	if len(records) == 0 {
 		return 0
 	}
-	tenure, skips := m.tenures[records[0].Partition], m.source.plan.Tombstones == revision.TombstonesSkip
-	log, settled := m.source.partitions.fetched(topic, start, records)
+	p.mu.Lock()
+	at := p.at(records[0].Partition)
+	p.mu.Unlock()
+	tenure, skips := m.tenures[at], m.source.plan.Tombstones == revision.TombstonesSkip
+	if tenure == 0 {
+		return 0
+	}
+	log, settled := p.fetched(topic, start, records)
 	for _, record := range records {
 		done := record.Offset < settled || record.Attrs.IsControl() || record.Value == nil && skips
-		m.group = append(m.group, taken{record, tenure, log, done})
+		m.group = append(m.group, taken{record, at, tenure, log, done})
 		size += bytesOf(record)
 	}
 	return size
@@ -281,7 +295,7 @@ func (m *member) admit(ctx context.Context, group []taken) (connector.Attempt, e
 
 func (t taken) position() connector.Position {
 	r := t.record
-	at := connector.Position{Topic: r.Topic, Partition: r.Partition, Offset: r.Offset, Key: r.Key, Tombstone: r.Value == nil, Log: t.log}
+	at := connector.Position{Topic: r.Topic, Partition: r.Partition, Lane: t.at.lane, Offset: r.Offset, Key: r.Key, Tombstone: r.Value == nil, Log: t.log}
 	// The client library counts nanoseconds in 64 bits. A timestamp beyond them wraps around to a fraction of a millisecond.
 	if r.Timestamp.UnixMilli() != noTimestamp && r.Timestamp.Nanosecond()%int(time.Millisecond) == 0 {
 		at.Time = r.Timestamp
@@ -385,7 +399,9 @@ func (m *member) land(ctx context.Context, all bool) (cause error) {
 	if m.open, m.sent = slices.Replace(m.open, 0, count, left...), m.sent-count; len(m.open) == 0 && count > 1<<16 {
 		m.open = nil // the memory of a large commit is not kept
 	}
-	m.source.partitions.settle(last, left)
+	for _, t := range last {
+		t.at.of.settle(t, left)
+	}
 	if cause = cmp.Or(m.secure(ctx, last), cause); cause == nil && ctx.Err() == nil {
 		m.succeed()
 	}
@@ -416,17 +432,17 @@ func (m *member) secure(ctx context.Context, succeeded []taken) error {
 // split returns for each partition the last record before the first one that is not done, and all records behind
 // it. Positions of one partition ascend within a group.
 func split(group []taken) (last, left []taken) {
-	var broken []int32
+	var broken []*partition
 	for _, t := range group {
-		switch partition := t.record.Partition; {
+		switch partition := t.at; {
 		case slices.Contains(broken, partition):
 			left = append(left, t)
 		case !t.done:
 			broken, left = append(broken, partition), append(left, t)
-		case len(last) > 0 && last[len(last)-1].record.Partition == partition:
+		case len(last) > 0 && last[len(last)-1].at == partition:
 			last[len(last)-1] = t
 		default:
-			last = append(slices.DeleteFunc(last, func(other taken) bool { return other.record.Partition == partition }), t)
+			last = append(slices.DeleteFunc(last, func(other taken) bool { return other.at == partition }), t)
 		}
 	}
 	return last, left

@@ -3,6 +3,7 @@ package kafka
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"time"
 
@@ -18,15 +19,17 @@ import (
 // topologyAge is how often the partitions of a topic are looked at.
 const topologyAge = time.Second
 
-// owned runs the consumers of a source whose domain owns the offsets. It divides the partitions over
+// owned runs the consumers of one topic of a source whose domain owns the offsets. It divides the partitions over
 // them, follows the topic, and stops what a change of it concerns before anybody else goes on there.
 // It belongs to one goroutine.
 type owned struct {
 	*source
-	ledger    *ledger
-	admin     *kadm.Client
-	consumers []*consumer // by number; nil for those without partitions
-	failed    chan error
+	partitions *partitions
+	name       string
+	ledger     *ledger
+	admin      *kadm.Client
+	consumers  []*consumer // by number; nil for those without partitions
+	failed     chan error
 	// created tells that the topic was missing, so that it holds nothing but new records.
 	created bool
 }
@@ -46,28 +49,34 @@ func (s *source) runOwned(ctx context.Context) error {
 		return s.Unavailable(err)
 	}
 	defer client.Close()
-	o := &owned{
-		source: s, admin: kadm.NewClient(client), created: s.known.awaited,
-		consumers: make([]*consumer, max(s.plan.Instances, 1)), failed: make(chan error, 1),
-	}
-	for o.ledger, err = newLedger(ctx, s.offsets); errors.Is(err, failure.CodeStateUnavailable) && ctx.Err() == nil; {
+	ledger, err := newLedger(ctx, s.offsets, s.names...)
+	for errors.Is(err, failure.CodeStateUnavailable) && ctx.Err() == nil {
 		s.Report(err, topologyAge)
 		s.MarkReady()
 		clock.Sleep(ctx, topologyAge)
-		o.ledger, err = newLedger(ctx, s.offsets)
+		ledger, err = newLedger(ctx, s.offsets, s.names...)
 	}
 	if err != nil {
 		return s.Unavailable(err)
 	}
-	defer o.stop(ctx)
+	var topics []*owned
+	failed := make(chan error, 1)
+	for _, name := range s.names {
+		o := &owned{
+			source: s, partitions: s.topic(name), name: name, ledger: ledger, admin: kadm.NewClient(client), created: s.topic(name).known.awaited,
+			consumers: make([]*consumer, max(s.plan.Instances, 1)), failed: failed,
+		}
+		topics = append(topics, o)
+		defer o.stop(ctx)
+	}
 	backoff, impaired := connector.NewBackoff(connector.DefaultRetry), true
 	for {
 		delay := topologyAge
-		switch err := o.refresh(ctx); {
+		switch err := refreshAll(ctx, topics); {
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
 		case err != nil:
-			delay, impaired = backoff.Next(), true
+			delay, impaired = min(backoff.Next(), lookInterval), true
 			s.Report(watch.cause(err), delay)
 		case impaired:
 			backoff.Reset()
@@ -77,11 +86,23 @@ func (s *source) runOwned(ctx context.Context) error {
 		s.MarkReady()
 		select {
 		case <-ctx.Done():
-		case err := <-o.failed:
+		case err := <-failed:
 			return err
 		case <-time.After(delay):
 		}
 	}
+}
+
+// refreshAll goes on behind a topic that is missing.
+func refreshAll(ctx context.Context, topics []*owned) (lacking error) {
+	for _, o := range topics {
+		if err := o.refresh(ctx); errors.Is(err, failure.CodeExternalMissing) {
+			lacking = err
+		} else if err != nil {
+			return err
+		}
+	}
+	return lacking
 }
 
 // refresh saves what is marked and brings the consumers to the present partitions.
@@ -91,18 +112,18 @@ func (o *owned) refresh(ctx context.Context) error {
 	}
 	limit, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	topics, err := o.admin.ListTopics(limit, o.plan.Topic)
+	topics, err := o.admin.ListTopics(limit, o.name)
 	if err == nil {
 		err = topics.Error()
 	}
-	if err = missing(err, o.plan.Topic); err != nil {
+	if err = missing(err, o.name); err != nil {
 		if errors.Is(err, failure.CodeExternalMissing) {
 			o.created = true
-			o.known.miss()
+			o.partitions.known.miss()
 		}
 		return err
 	}
-	topic := topics[o.plan.Topic]
+	topic := topics[o.name]
 	assigned := assign(topic.Partitions.Numbers(), len(o.consumers))
 	another := !o.sameLog(topic.ID)
 	var changed []int
@@ -121,9 +142,10 @@ func (o *owned) refresh(ctx context.Context) error {
 	for _, i := range changed {
 		o.start(ctx, i, assigned[i])
 	}
-	o.assignment.Store(&connector.Assignment{
-		Epoch: o.ledger.current().Epoch, Observed: topic.Partitions.Numbers(), Consumers: assigned,
-	})
+	all := map[string]*connector.Assignment{}
+	maps.Copy(all, o.Assignment())
+	all[o.name] = &connector.Assignment{Epoch: o.ledger.current(o.name).Epoch, Observed: topic.Partitions.Numbers(), Consumers: assigned}
+	o.assignment.Store(all)
 	return nil
 }
 
@@ -136,18 +158,18 @@ func (o *owned) partitionsOf(i int) []int32 {
 
 // sameLog reports whether the offsets lie in the topic with this ID.
 func (o *owned) sameLog(id kadm.TopicID) bool {
-	offsets := o.ledger.current()
-	return offsets != nil && offsets.Topic == o.plan.Topic && string(offsets.TopicID) == string(id[:])
+	offsets := o.ledger.current(o.name)
+	return offsets != nil && offsets.Topic == o.name && string(offsets.TopicID) == string(id[:])
 }
 
 // locate decides from where every partition is read, and saves it.
 func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 	partitions, remembered := topic.Partitions.Numbers(), o.remembered(topic.ID)
-	starts, err := o.listed(o.admin.ListStartOffsets(ctx, o.plan.Topic))
+	starts, err := o.partitions.offsets(ctx, o.admin.ListStartOffsets)
 	if err != nil {
 		return err
 	}
-	ends, err := o.listed(o.admin.ListEndOffsets(ctx, o.plan.Topic))
+	ends, err := o.partitions.offsets(ctx, o.admin.ListEndOffsets)
 	if err != nil {
 		return err
 	}
@@ -157,10 +179,10 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 			return err
 		}
 		// Saved offsets that START AT sets aside are skipped on request.
-		saved := o.ledger.current()
-		o.partitions.gaps.skipped(starts, initial, saved == nil && o.known.follows || saved != nil && saved.Origin == o.version())
+		saved := o.ledger.current(o.name)
+		o.partitions.gaps.skipped(starts, initial, saved == nil && o.partitions.known.follows || saved != nil && saved.Origin == o.version())
 	}
-	next := &checkpoint.Offsets{Topic: o.plan.Topic, TopicID: topic.ID[:], Origin: o.version(), Consumers: uint64(len(o.consumers))}
+	next := &checkpoint.Offsets{Topic: o.name, TopicID: topic.ID[:], Origin: o.version(), Consumers: uint64(len(o.consumers))}
 	same, busy := o.sameLog(topic.ID), o.busy()
 	for _, partition := range partitions {
 		at, known := remembered[partition]
@@ -168,7 +190,7 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 			at = initial[partition]
 		}
 		if o.reset == resetNone && same && !slices.Contains(busy, partition) && (at < starts[partition] || at > ends[partition]) {
-			return &failure.NoOffset{Topic: o.plan.Topic}
+			return &failure.NoOffset{Topic: o.name}
 		}
 		at = min(max(at, starts[partition]), ends[partition])
 		next.Partitions = append(next.Partitions, checkpoint.PartitionOffset{Partition: partition, Next: at})
@@ -185,7 +207,7 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 			o.partitions.gaps.cut(p.Partition, at, p.Next)
 		}
 	}
-	o.known.remember(topic.ID)
+	o.partitions.known.remember(topic.ID)
 	return o.ledger.adopt(ctx, next, busy)
 }
 
@@ -199,8 +221,8 @@ func (o *owned) version() uint64 {
 
 // remembered returns the saved positions that count. In another log of the same name everything is new.
 func (o *owned) remembered(id kadm.TopicID) map[int32]int64 {
-	offsets, positions := o.ledger.current(), map[int32]int64{}
-	if offsets == nil || offsets.Topic != o.plan.Topic || offsets.Origin != o.version() {
+	offsets, positions := o.ledger.current(o.name), map[int32]int64{}
+	if offsets == nil || offsets.Topic != o.name || offsets.Origin != o.version() {
 		return positions
 	}
 	same := string(offsets.TopicID) == string(id[:])
@@ -215,7 +237,7 @@ func (o *owned) remembered(id kadm.TopicID) map[int32]int64 {
 // initial returns the positions of partitions without saved ones: the time of the domain where that is
 // paced, what START AT says where nothing was saved since, and otherwise what the client is set to.
 func (o *owned) initial(ctx context.Context, starts, ends map[int32]int64) (map[int32]int64, error) {
-	offsets := o.ledger.current()
+	offsets := o.ledger.current(o.name)
 	begins := o.origin != nil && (offsets == nil || offsets.Origin != o.origin.Version)
 	switch paced, isPaced := o.clock.(*clock.Paced); {
 	case isPaced:
@@ -231,7 +253,7 @@ func (o *owned) initial(ctx context.Context, starts, ends map[int32]int64) (map[
 	case resetStart:
 		return starts, nil
 	case resetNone:
-		return nil, &failure.NoOffset{Topic: o.plan.Topic}
+		return nil, &failure.NoOffset{Topic: o.name}
 	default:
 		return ends, nil
 	}
@@ -241,22 +263,9 @@ func (o *owned) initial(ctx context.Context, starts, ends map[int32]int64) (map[
 func (o *owned) after(ctx context.Context, instant int64) (map[int32]int64, error) {
 	// Kafka counts in milliseconds, and numbers below zero are no times.
 	milliseconds := max(0, (instant-1)/int64(time.Millisecond)+1)
-	return o.listed(o.admin.ListOffsetsAfterMilli(ctx, milliseconds, o.plan.Topic))
-}
-
-// listed returns the offset of every partition, or what is wrong with one.
-func (s *source) listed(listed kadm.ListedOffsets, err error) (map[int32]int64, error) {
-	if err == nil {
-		err = listed.Error()
-	}
-	if err != nil {
-		return nil, missing(err, s.plan.Topic)
-	}
-	offsets := map[int32]int64{}
-	for partition, at := range listed[s.plan.Topic] {
-		offsets[partition] = at.Offset
-	}
-	return offsets, nil
+	return o.partitions.offsets(ctx, func(ctx context.Context, topics ...string) (kadm.ListedOffsets, error) {
+		return o.admin.ListOffsetsAfterMilli(ctx, milliseconds, topics...)
+	})
 }
 
 // busy lists the partitions that are being consumed.
@@ -293,20 +302,20 @@ func (o *owned) start(ctx context.Context, i int, partitions []int32) {
 func (o *owned) consume(ctx context.Context, partitions []int32) error {
 	m := newMember(o.source)
 	watch := &watch{changed: func(err error) { o.Report(err, retryDelay(1)) }}
-	offsets, at := o.ledger.current(), map[int32]kgo.Offset{}
+	offsets, at := o.ledger.current(o.name), map[int32]kgo.Offset{}
 	for _, partition := range partitions {
 		if index, known := position(offsets, partition); known {
 			at[partition] = kgo.NewOffset().At(offsets.Partitions[index].Next)
 		}
 	}
-	client, err := kgo.NewClient(o.ownedOptions(watch, at)...)
+	client, err := kgo.NewClient(o.ownedOptions(watch, o.name, at)...)
 	if err != nil {
 		return o.Unavailable(err)
 	}
 	defer client.Close()
 	m.client, m.progress = client, o.ledger
 	defer o.holding.Watch(m.holds)()
-	m.assigned(ctx, client, map[string][]int32{o.plan.Topic: partitions})
+	m.assigned(ctx, client, map[string][]int32{o.name: partitions})
 	for partition, offset := range at {
 		o.partitions.begin(partition, offset.EpochOffset().Offset)
 	}

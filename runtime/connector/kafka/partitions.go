@@ -22,23 +22,32 @@ import (
 // surveyInterval is how often the ends of the partitions are asked for while a window depends on them.
 const surveyInterval = 100 * time.Millisecond
 
-// partitions knows how far the members of a source have come in each partition. It outlives their tenures.
+// partitions knows how far the members of a source have come in each partition of a topic. It outlives their tenures.
 type partitions struct {
+	topic    string
 	progress *watermark.Source
 	gaps     *gaps
+	known    *knownReader
+	rewind   connector.Rewind // nil unless a restore has asked for one
 	// reader names who reads what. It is hashed into stored positions, and must not change.
-	reader       string
-	acknowledged bool
+	reader                string
+	acknowledged, several bool
 
-	mu        sync.Mutex
-	list      map[int32]*partition
-	topicID   []byte   // of the topic that a group reads; nil for a broker that gives none
+	mu   sync.Mutex
+	list map[int32]*partition
+	// seen tells that a group has found the topic. id is zero for a broker that gives none.
+	seen bool
+	id   kadm.TopicID
+	// ends are those of the partitions before the source was ready. What is written later is never skipped.
+	ends      map[int32]int64
 	successor [16]byte // the ID of the last topic that was reported to have replaced another
 	// elsewhere holds the first committed offset that was seen, since the last rebalance, of partitions without an owner here.
 	elsewhere map[int32]int64
 }
 
 type partition struct {
+	of    *partitions
+	lane  int32 // its number in the progress
 	owner *member
 	topic [16]byte
 	log   *ack.Log // nil before the first record
@@ -51,17 +60,27 @@ type partition struct {
 	lapped func()
 }
 
-func newPartitions(config connector.SourceConfig, plan *revision.KafkaSource) *partitions {
-	p := &partitions{progress: config.Progress, reader: plan.Topic, acknowledged: config.Delivery.Mode != revision.AckModeNoAck, list: map[int32]*partition{}}
-	p.elsewhere, p.gaps = map[int32]int64{}, &gaps{notices: config.Notices, topic: plan.Topic, last: map[int32]jump{}, passed: map[int32]int64{}}
+func newPartitions(config connector.SourceConfig, plan *revision.KafkaSource, topic string) *partitions {
+	p := &partitions{
+		topic: topic, progress: config.Progress, known: newKnownReader(config, plan, topic), reader: topic,
+		acknowledged: config.Delivery.Mode != revision.AckModeNoAck, list: map[int32]*partition{}, elsewhere: map[int32]int64{},
+		gaps: &gaps{notices: config.Notices, topic: topic, last: map[int32]jump{}, passed: map[int32]int64{}},
+	}
 	if plan.ConsumerGroup != nil {
 		p.reader += " group " + *plan.ConsumerGroup
 	} else if config.Origin != nil {
 		p.reader += fmt.Sprint(" start ", config.Origin.Version)
 	}
-	p.progress.Stall(watermark.Joining, true)
-	p.progress.Survey()(unknown)
+	if config.Rewind != nil {
+		p.rewind = config.Rewind.In(topic)
+	}
 	return p
+}
+
+// offsets is list for this topic.
+func (p *partitions) offsets(ctx context.Context, request lister) (map[int32]int64, error) {
+	offsets, err := list(ctx, request, p.topic)
+	return offsets[p.topic], err
 }
 
 // unknown stands for the partitions that have records to read while nobody can tell.
@@ -70,42 +89,71 @@ var unknown = []int32{-1}
 // at returns a partition. p.mu is held.
 func (p *partitions) at(number int32) *partition {
 	if p.list[number] == nil {
-		p.list[number] = &partition{}
+		p.list[number] = &partition{of: p, lane: number}
+		if p.several {
+			p.list[number].lane = p.progress.Lane(p.topic, number)
+		}
 	}
 	return p.list[number]
 }
 
-// meet notes the topic of a group with the partitions that it has.
-func (p *partitions) meet(topic kadm.TopicID, ends map[int32]int64) {
+// meet notes the topic of a group. The first look of the source also tells which partitions may have been read before.
+func (p *partitions) meet(topic *kadm.TopicDetail, ends map[int32]int64, first bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if topic != (kadm.TopicID{}) {
-		p.topicID = topic[:]
+	if p.known.readAnother(topic.ID) {
+		p.replaced(topic.ID)
 	}
-	for number := range ends {
-		p.at(number)
+	if p.seen = true; first || topic.ID != p.id {
+		p.id, p.ends = topic.ID, ends
+	}
+	for number := range topic.Partitions {
+		if first {
+			p.at(number)
+		}
 	}
 }
 
-func (p *partitions) assign(to *member, numbers []int32) {
+func (p *partitions) met() (id kadm.TopicID, ends map[int32]int64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.id, p.ends
+}
+
+// vanish reports that a pattern has lost the topic.
+func (p *partitions) vanish() {
+	if p.seen {
+		p.gaps.notices.Gap(0, fmt.Sprintf("topic '%s' was deleted, or the login may no longer see it; what had not been read of it is missing", p.topic))
+		_ = p.known.sessions.Replace(p.known.is) // an entry that stays only repeats the gap if the topic returns
+	}
+}
+
+func (p *partitions) assign(to *member, numbers []int32) (assigned []*partition) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, number := range numbers {
-		p.at(number).owner = to
+		p.at(number).owner, assigned = to, append(assigned, p.at(number))
 	}
+	return assigned
+}
+
+func (p *partitions) rebalanced() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	clear(p.elsewhere)
-	p.progress.Stall(watermark.Joining, false)
 }
 
 // release leaves the partitions without an owner.
-func (p *partitions) release(from *member, numbers []int32) {
+func (p *partitions) release(from *member, numbers []int32) (released []*partition) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, number := range numbers {
-		if at := p.at(number); at.owner == from {
+		at := p.at(number)
+		if released = append(released, at); at.owner == from {
 			at.owner = nil
 		}
 	}
+	return released
 }
 
 // begin notes the committed offset from which a tenure reads. What was settled beyond it stays so, unless the
@@ -173,25 +221,23 @@ func (p *partitions) fetched(topic [16]byte, start int64, records []*kgo.Record)
 	return at.log, at.settled
 }
 
-// settle notes the last records that are done; left are those behind a failure.
-func (p *partitions) settle(last, left []taken) {
+// settle notes the last record of a partition that is done; left are those behind a failure.
+func (p *partitions) settle(t taken, left []taken) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, t := range last {
-		number := t.record.Partition
-		if at := p.at(number); at.log == t.log {
-			if at.settled = max(at.settled, t.record.Offset+1); at.lapped != nil && at.settled >= at.lap {
-				at.lapped()
-				at.lapped = nil
-			}
+	at := t.at
+	if at.log == t.log {
+		if at.settled = max(at.settled, t.record.Offset+1); at.lapped != nil && at.settled >= at.lap {
+			at.lapped()
+			at.lapped = nil
 		}
-		if p.progress.Wanted() && !slices.ContainsFunc(left, func(other taken) bool { return other.record.Partition == number }) {
-			p.progress.SettleTo(number, t.record.Offset)
-		}
+	}
+	if p.progress.Wanted() && !slices.ContainsFunc(left, func(other taken) bool { return other.at == at }) {
+		p.progress.SettleTo(at.lane, t.record.Offset)
 	}
 }
 
-// behind lists the partitions that have records between their starts and ends, and tells whether all have an owner here.
+// behind lists the lanes of the partitions that have records between their starts and ends, and tells whether all have an owner here.
 //
 // One without an owner may belong to a member that was killed, and come here when its session ends. It counts until
 // the committed offsets show that somebody else reads it.
@@ -206,7 +252,7 @@ func (p *partitions) behind(starts, ends, committed map[int32]int64) (numbers []
 		}
 		read := at.owner == nil && committed[number] > p.elsewhere[number]
 		if !read && max(at.settled, starts[number], committed[number]) < end {
-			numbers, owned = append(numbers, number), owned && at.owner != nil
+			numbers, owned = append(numbers, at.lane), owned && at.owner != nil
 		}
 	}
 	return numbers, owned
@@ -216,10 +262,10 @@ func (p *partitions) behind(starts, ends, committed map[int32]int64) (numbers []
 func (p *partitions) beginLaps(behind []int32, ends map[int32]int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, number := range behind {
-		if end, seen := ends[number]; seen && p.at(number).lapped == nil {
+	for number, end := range ends {
+		if _, is := slices.BinarySearch(behind, p.at(number).lane); is && p.at(number).lapped == nil {
 			at := p.at(number)
-			at.lap, at.lapped = end, p.progress.Lap(number)
+			at.lap, at.lapped = end, p.progress.Lap(at.lane)
 		}
 	}
 }
@@ -232,44 +278,69 @@ func (s *source) survey(ctx context.Context) {
 		return // the consumers have the same settings, and report them
 	}
 	defer client.Close()
-	for p := s.partitions; clock.Sleep(ctx, surveyInterval); {
-		if p.progress.Wanted() {
-			report := p.progress.Survey()
+	// No watermark may pass the records of a topic that is new, so each survey of a pattern lists all topics afresh.
+	interval := surveyInterval
+	if s.patterned {
+		interval = topologyAge
+	}
+	for progress := s.config.Progress; clock.Sleep(ctx, interval); {
+		if progress.Wanted() {
+			report := progress.Survey()
 			// A broker that hangs must not look like one that has nothing.
 			slow := time.AfterFunc(time.Second, func() { report(unknown) })
 			behind, ends := s.behind(ctx, client)
 			slow.Stop()
 			report(behind)
-			p.beginLaps(behind, ends)
+			for topic, ends := range ends {
+				s.topic(topic).beginLaps(behind, ends)
+			}
 		}
 	}
 }
 
-func (s *source) behind(ctx context.Context, client *kgo.Client) (numbers []int32, ends map[int32]int64) {
-	ends, err := s.ends(ctx, client)
-	if err != nil {
+// behind returns the ascending lanes that have records to read, and the offsets up to which no transaction is open.
+func (s *source) behind(ctx context.Context, client *kgo.Client) (lanes []int32, ends map[string]map[int32]int64) {
+	admin := kadm.NewClient(client)
+	found, err := s.find(ctx, client)
+	if err == nil {
+		ends, _ = list(ctx, admin.ListCommittedOffsets, found.Names()...)
+	}
+	if ends == nil {
 		return unknown, nil
 	}
-	numbers, owned := s.partitions.behind(nil, ends, nil)
-	if len(numbers) == 0 {
-		return nil, ends
+	var topics []string
+	owned := true
+	for topic := range ends {
+		if some, here := s.topic(topic).behind(nil, ends[topic], nil); some != nil {
+			topics, owned = append(topics, topic), owned && here
+		}
 	}
-	limit, cancel := context.WithTimeout(ctx, probeTimeout)
-	defer cancel()
-	starts, _ := s.listed(kadm.NewClient(client).ListStartOffsets(limit, s.plan.Topic)) // without them, more seems left
-	var committed map[int32]int64
+	starts, _ := list(ctx, admin.ListStartOffsets, topics...) // without them, more seems left
+	var fetched kadm.OffsetResponses
+	answered := false
 	if !owned && s.plan.ConsumerGroup != nil {
-		// Where a group has yet to go back, its offset would let windows close before their rows come again.
-		due := s.due(maps.Keys(ends))
-		if fetched, err := kadm.NewClient(client).FetchOffsets(limit, *s.plan.ConsumerGroup); err == nil && fetched.Ok() {
+		limit, cancel := context.WithTimeout(ctx, probeTimeout)
+		defer cancel()
+		looked := s.looked.Load() // before that, a restore has not learnt which topics are due
+		fetched, err = admin.FetchOffsets(limit, *s.plan.ConsumerGroup)
+		answered = looked && err == nil && fetched.Ok()
+	}
+	for _, topic := range topics {
+		p := s.topic(topic)
+		var committed map[int32]int64
+		if answered {
+			// Where a group has yet to go back, its offset would let windows close before their rows come again.
+			due := p.due(maps.Keys(ends[topic]))
 			committed = map[int32]int64{}
-			for number, offset := range fetched[s.plan.Topic] {
+			for number, offset := range fetched[topic] {
 				if !slices.Contains(due, number) {
 					committed[number] = offset.At
 				}
 			}
 		}
+		some, _ := p.behind(starts[topic], ends[topic], committed)
+		lanes = append(lanes, some...)
 	}
-	numbers, _ = s.partitions.behind(starts, ends, committed)
-	return numbers, ends
+	slices.Sort(lanes)
+	return lanes, ends
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
-	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"nervix/generated/failure"
 	"nervix/runtime/connector"
@@ -35,12 +34,15 @@ type producer struct {
 	size    int // records of the next round; below window after a broker refused a batch
 	limits  limits
 	watch   watch
+	strays  *connector.Strays
+	// restricted tells that a topic was forbidden. Only a broker that has rights is believed about them.
+	restricted bool
 
 	client   *kgo.Client // nil after a round was given up
 	released func()      // tells that nobody holds anything for the client any more
-	// informed tells that the client knows the partitions of the topic. Before that it queues records on a goroutine
-	// of its own, which queueing does not cover, so rounds have one record.
-	informed bool
+	// informed has the topics whose partitions the client knows. Before that it queues their records on a goroutine
+	// of its own, which queueing does not cover, so a round has only one of them.
+	informed map[string]bool
 	queueing queueing
 }
 
@@ -65,7 +67,7 @@ func (p *producer) open() error {
 	client, err := kgo.NewClient(slices.Concat(
 		opts(kgo.RetryBackoffFn(retryDelay), kgo.UnknownTopicRetries(1), kgo.MetadataMinAge(probeAge), kgo.MaxBufferedBytes(queueBytes)),
 		p.options,
-		opts(kgo.ProducerLinger(0), kgo.ManualFlushing(), kgo.WithHooks(&p.watch, &p.queueing), kgo.DefaultProduceTopic(p.topic)),
+		opts(kgo.ProducerLinger(0), kgo.ManualFlushing(), kgo.WithHooks(&p.watch, &p.queueing)),
 	)...)
 	if err != nil {
 		return (&failure.InvalidClientConfiguration{Client: p.config.Client.Name}).WithCause(err)
@@ -74,7 +76,7 @@ func (p *producer) open() error {
 	p.limits.bytes, _ = client.OptValue(kgo.MaxBufferedBytes).(int64)
 	batch, _ := client.OptValue(kgo.ProducerBatchMaxBytes).(int32)
 	p.limits.batch = int64(batch)
-	p.client, p.released = client, p.config.Holding.Watch(client.BufferedProduceBytes)
+	p.client, p.released, p.informed = client, p.config.Holding.Watch(client.BufferedProduceBytes), map[string]bool{}
 	return nil
 }
 
@@ -83,12 +85,7 @@ func (p *producer) open() error {
 func (p *producer) look(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	request := kmsg.NewPtrMetadataRequest()
-	request.Topics = []kmsg.MetadataRequestTopic{{Topic: &p.topic}}
-	answer, err := request.RequestWith(ctx, p.client)
-	if err = p.watch.cause(err); errors.Is(err, context.DeadlineExceeded) {
-		return errors.New("no broker answered within " + probeTimeout.String())
-	}
+	answer, err := p.ask(ctx, false, p.topic)
 	if err != nil || len(answer.Topics) == 0 {
 		return err
 	}
@@ -115,24 +112,36 @@ func (p *producer) close() {
 	if p.client != nil {
 		p.released()
 		p.client.Close()
-		p.client, p.informed = nil, false
+		p.client, p.informed = nil, nil
 	}
 }
 
-// deliver sends records in order and gives each an outcome. It ends at the first failure that can pass, and returns
-// the records that are to be sent again. It overwrites the slice.
-func (p *producer) deliver(ctx context.Context, records []*outgoing) []*outgoing {
-	for len(records) > 0 {
+// renew replaces the client.
+func (p *producer) renew() {
+	if p.client != nil {
+		p.close()
+		_ = p.open() // the next round tries again, and tells
+	}
+}
+
+// deliverAll sends records in order and gives each an outcome. It ends at the first failure that can pass, other than the
+// refusal of a computed topic, and returns the records that this has met. It overwrites the slice.
+func (p *producer) deliverAll(ctx context.Context, records []*outgoing, refused map[string]error) []*outgoing {
+	for strays := 0; len(records) > 0; {
+		if len(refused) > strays {
+			strays, records = len(refused), withoutStrays(records, refused)
+			continue
+		}
 		count := p.next(records)
 		p.send(ctx, records[:count])
-		again, broken := p.judge(records[:count])
+		round := p.sift(records[:count], refused)
+		again, broken := p.judge(round)
 		records = records[count-len(again):]
 		copy(records, again)
 		if broken != nil {
 			fill(records, p.explain(broken))
-			if errors.Is(broken, kerr.UnknownTopicID) && p.client != nil {
-				p.close()    // a client never writes to a topic that has replaced the one it knows
-				_ = p.open() // the next round tries again, and tells
+			if errors.Is(broken, kerr.UnknownTopicID) {
+				p.renew() // a client never writes to a topic that has replaced the one it knows
 			}
 			break
 		}
@@ -148,15 +157,20 @@ func fill(records []*outgoing, outcome error) {
 
 // next returns how many records make the next round. One that the client library may refuse goes alone.
 func (p *producer) next(records []*outgoing) int {
-	if !p.informed {
-		return 1
-	}
+	var news []string
 	count, total := min(len(records), p.size, int(p.limits.records)), int64(0)
 	for i, record := range records[:count] {
 		size := footprint(&record.Record)
 		if total += size; size > p.limits.batch || total > p.limits.bytes {
 			return max(i, 1)
 		}
+		if i > 0 && record.Topic == records[i-1].Topic && news == nil || p.informed[record.Topic] {
+			continue
+		}
+		if len(news) == mostNews || slices.Contains(news, record.Topic) {
+			return i
+		}
+		news = append(news, record.Topic)
 	}
 	return count
 }
@@ -199,7 +213,11 @@ func (p *producer) send(ctx context.Context, round []*outgoing) {
 	p.queueing.Unlock()
 	err := p.flush(ctx)
 	if err == nil {
-		p.informed = p.informed || round[0].outcome == nil
+		for i, record := range round {
+			if record.outcome == nil && (i == 0 || record.Topic != round[i-1].Topic) {
+				p.informed[record.Topic] = true
+			}
+		}
 		return
 	}
 	mu.Lock()
@@ -262,14 +280,15 @@ func (p *producer) judge(round []*outgoing) (again []*outgoing, broken error) {
 // unsettled returns the records that failed and may yet succeed. A record that overtook one of its own key is among
 // them, so the last record of a key in the log is always the last that was emitted.
 func unsettled(round []*outgoing) (again []*outgoing) {
-	behind := map[string]bool{}
+	behind := map[[2]string]bool{}
 	for _, record := range round {
-		if connector.IsRecordError(record.outcome) || record.outcome == nil && !behind[string(record.Key)] {
+		key := [2]string{record.Topic, string(record.Key)}
+		if connector.IsRecordError(record.outcome) || record.outcome == nil && !behind[key] {
 			continue
 		}
 		again = append(again, record)
 		if len(record.Key) > 0 {
-			behind[string(record.Key)] = true
+			behind[key] = true
 		}
 	}
 	return again

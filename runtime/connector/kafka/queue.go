@@ -77,7 +77,7 @@ func (q *queue) Connect(ctx context.Context) error {
 
 // Publish queues the messages that have room.
 func (q *queue) Publish(_ context.Context, messages []connector.Message, outcomes []error) {
-	records := toRecords(messages, q.producer.config.Emitter)
+	records := q.producer.toRecords(messages)
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for i := range records {

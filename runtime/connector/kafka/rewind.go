@@ -10,9 +10,9 @@ import (
 )
 
 // due lists those of some partitions that a restore has yet to take back.
-func (s *source) due(partitions iter.Seq[int32]) (due []int32) {
+func (p *partitions) due(partitions iter.Seq[int32]) (due []int32) {
 	for partition := range partitions {
-		if s.rewind != nil && s.rewind.Due(partition) {
+		if p.rewind != nil && p.rewind.Due(partition) {
 			due = append(due, partition)
 		}
 	}
@@ -21,28 +21,27 @@ func (s *source) due(partitions iter.Seq[int32]) (due []int32) {
 
 // goBack replaces the committed offsets of assigned partitions by those of a restore. It commits as a member, so the
 // broker refuses a former owner whose partitions another has read since.
-func (g *groupMember) goBack(ctx context.Context, offsets map[int32]kgo.Offset) error {
-	s := g.source
-	if s.due(maps.Keys(offsets)) == nil {
+func (g *groupMember) goBack(ctx context.Context, p *partitions, id kadm.TopicID, offsets map[int32]kgo.Offset) error {
+	if p.due(maps.Keys(offsets)) == nil {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, commitTimeout)
 	defer cancel()
-	archived, err := s.rewind.Load(ctx)
-	due := s.due(maps.Keys(offsets))
+	archived, err := p.rewind.Load(ctx)
+	due := p.due(maps.Keys(offsets))
 	if err != nil || due == nil {
 		return err
 	}
 	admin := kadm.NewClient(g.client)
-	starts, err := s.listed(admin.ListStartOffsets(ctx, s.plan.Topic))
+	starts, err := p.offsets(ctx, admin.ListStartOffsets)
 	if err != nil {
 		return err
 	}
-	ends, err := s.listed(admin.ListEndOffsets(ctx, s.plan.Topic))
+	ends, err := p.offsets(ctx, admin.ListEndOffsets)
 	if err != nil {
 		return err
 	}
-	another := len(archived.TopicID) > 0 && g.topic != (kadm.TopicID{}) && string(archived.TopicID) != string(g.topic[:])
+	another := len(archived.TopicID) > 0 && id != (kadm.TopicID{}) && string(archived.TopicID) != string(id[:])
 	var before []*kgo.Record
 	for _, partition := range due {
 		committed, at := offsets[partition].EpochOffset().Offset, starts[partition]
@@ -50,23 +49,23 @@ func (g *groupMember) goBack(ctx context.Context, offsets map[int32]kgo.Offset) 
 		switch index, known := position(archived, partition); {
 		case another:
 			at = max(at, committed)
-			s.partitions.replace(g.topic)
+			p.replace(id)
 		case !known:
 			if at > 0 && committed >= 0 {
-				s.partitions.gaps.unarchived(partition, at)
+				p.gaps.unarchived(partition, at)
 			}
 		case archived.Partitions[index].Next > ends[partition]:
 			at = max(at, committed)
-			s.partitions.gaps.cut(partition, archived.Partitions[index].Next, at)
+			p.gaps.cut(partition, archived.Partitions[index].Next, at)
 		default:
 			at = max(at, archived.Partitions[index].Next)
-			s.partitions.gaps.deleted(partition, archived.Partitions[index].Next, at)
+			p.gaps.deleted(partition, archived.Partitions[index].Next, at)
 		}
 		offsets[partition] = kgo.NewOffset().At(at)
-		before = append(before, s.recordBefore(partition, at))
+		before = append(before, p.recordBefore(partition, at))
 	}
 	if err := g.client.CommitRecords(ctx, before...); err != nil {
 		return err
 	}
-	return s.rewind.Finish(ctx, due, len(ends))
+	return p.rewind.Finish(ctx, due, len(ends))
 }

@@ -2,7 +2,6 @@ package kafka
 
 import (
 	"context"
-	"maps"
 	"slices"
 	"sync"
 	"testing"
@@ -11,6 +10,7 @@ import (
 
 	"nervix/generated/checkpoint"
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
@@ -30,6 +30,9 @@ func (a *asked) Due(partition int32) bool {
 	defer a.mu.Unlock()
 	return !slices.Contains(a.done, partition)
 }
+
+func (a *asked) In(string) connector.Rewind            { return a }
+func (a *asked) Found(context.Context, []string) error { return nil }
 
 func (a *asked) Load(context.Context) (*checkpoint.Offsets, error) { return &a.offsets, nil }
 
@@ -98,8 +101,8 @@ func TestAGroupKnowsItsOffsetsBeforeTheFirstRecord(t *testing.T) {
 	done := make(chan error, 1)
 	go func() { done <- source.Run(ctx, &connectortest.Graph{Acknowledged: true}) }()
 	known := func() bool {
-		id, offsets := source.(connector.Grouped).GroupOffsets()
-		return id != nil && maps.Equal(offsets, map[int32]int64{0: 0, 1: 0})
+		offsets := source.(connector.Grouped).GroupOffsets()
+		return len(offsets) == 2 && !slices.ContainsFunc(offsets, func(at message.GroupOffset) bool { return at.TopicID == nil || at.Next != 0 })
 	}
 	eventually(t, known)
 	cancel()

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/base64"
 	"math"
+	"strings"
 	"sync"
 	"time"
 
@@ -40,10 +41,12 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	p := &producer{config: config, topic: plan.Topic, options: options}
 	if config.Delivery.Mode == revision.AckModeNoAck {
 		p.window, p.size, p.timeout = math.MaxInt32, math.MaxInt32, cmp.Or(timeout, produceTimeout)
+		p.strays = connector.NewStrays(p.topic, p.timeout)
 		return openQueue(p, linger)
 	}
 	window := connector.NewWindow(config.Delivery, produceTimeout)
 	p.window, p.size, p.timeout = window.Size, window.Size, min(window.Timeout, cmp.Or(timeout, forever))
+	p.strays = connector.NewStrays(p.topic, p.timeout)
 	return &sink{producer: p}, p.open()
 }
 
@@ -54,7 +57,7 @@ func (s *sink) Connect(ctx context.Context) error { return s.producer.look(ctx) 
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	records := toRecords(messages, s.producer.config.Emitter)
+	records := s.producer.toRecords(messages)
 	open := make([]*outgoing, 0, len(records))
 	for i := range records {
 		if records[i].outcome == nil {
@@ -77,8 +80,8 @@ func (s *sink) Close(context.Context) error {
 
 // toRecords copies the messages: the client may hold a record longer than Publish runs. A record that Kafka cannot
 // store has its outcome already.
-func toRecords(messages []connector.Message, emitter string) []outgoing {
-	size := 0
+func (p *producer) toRecords(messages []connector.Message) []outgoing {
+	size, emitter, topic := 0, p.config.Emitter, p.topic
 	for _, message := range messages {
 		if size += len(message.Payload); message.Attributes != nil {
 			size += len(message.Attributes.Key)
@@ -88,12 +91,22 @@ func toRecords(messages []connector.Message, emitter string) []outgoing {
 	now := time.Now() // the client would ask for each record
 	for i, message := range messages {
 		record, attributes := &records[i], message.Attributes
-		record.Value, record.Timestamp = keep(&arena, message.Payload), now
+		record.Topic, record.Value, record.Timestamp = p.topic, keep(&arena, message.Payload), now
 		for _, header := range message.Headers {
 			record.Headers = append(record.Headers, kgo.RecordHeader{Key: header.Name, Value: []byte(header.Value)})
 		}
 		if attributes == nil {
 			continue
+		}
+		if attributes.HasTopic && attributes.Topic != topic {
+			if reason := connector.KafkaTopicFault(attributes.Topic); reason != "" {
+				record.outcome = &connector.RecordError{Cause: connector.InvalidTopic(connector.KafkaTopic, attributes.Topic, reason)}
+				continue
+			}
+			topic = strings.Clone(attributes.Topic)
+		}
+		if attributes.HasTopic {
+			record.Topic = topic
 		}
 		if attributes.HasKey && attributes.Base64 {
 			var err error

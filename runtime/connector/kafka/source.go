@@ -3,19 +3,24 @@ package kafka
 import (
 	"context"
 	"errors"
+	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"golang.org/x/sync/errgroup"
 
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
+	"nervix/runtime/watermark"
 )
 
 const (
@@ -37,18 +42,24 @@ type source struct {
 	window   *ack.Window
 	reset    reset
 	// skips tells that a group whose offset was deleted goes on at the end, because the client says so.
-	skips      bool
-	ingestor   string
-	partitions *partitions
-	known      *knownReader
-	ownership  connector.Ownership // nil where the members are dynamic
-	rewind     connector.Rewind    // nil unless a restore has asked for one
+	skips     bool
+	ingestor  string
+	ownership connector.Ownership // nil where the members are dynamic
+	config    connector.SourceConfig
+
+	// names are the topics and patterns of the plan. several tells that they are more than one topic.
+	names              []string
+	patterned, several bool
+	looked             atomic.Bool // the topics of a group have been listed
+	skipped            skips
+	mu                 sync.Mutex
+	topics             map[string]*partitions
 
 	// These belong to sources whose domain owns the offsets.
 	offsets    connector.OffsetStore
 	origin     *revision.SourceOrigin
 	clock      clock.Clock
-	assignment atomic.Pointer[connector.Assignment]
+	assignment atomic.Value // of map[string]*connector.Assignment, which is never changed
 
 	admission connector.Admission
 }
@@ -66,14 +77,20 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		Status:  connector.NewStatus(config.Ingestor),
 		options: options, plan: plan, delivery: config.Delivery, headers: config.Headers, holding: config.Holding,
 		offsets: config.Offsets, origin: config.Origin, clock: config.Clock, ingestor: config.Ingestor, ownership: config.Ownership,
-		rewind: config.Rewind, window: config.Window,
+		window: config.Window, config: config, names: append([]string{plan.Topic}, plan.Others...), topics: map[string]*partitions{},
 	}
 	s.reset, s.skips = resetOf(config.Client)
 	s.skips = s.skips && s.reset == resetEnd
-	s.partitions, s.known = newPartitions(config, plan), newKnownReader(config, plan)
-	checked := s.ownedOptions(&watch{}, nil)
+	s.patterned = slices.ContainsFunc(s.names, connector.IsPattern)
+	s.several, s.skipped.topics = s.patterned || len(s.names) > 1, strings.Join(s.names, "', '")
+	for _, name := range s.names {
+		s.topic(name)
+	}
+	config.Progress.Stall(watermark.Joining, true)
+	config.Progress.Survey()(unknown)
+	checked := s.ownedOptions(&watch{}, plan.Topic, nil)
 	if plan.ConsumerGroup != nil {
-		checked = (&groupMember{member: newMember(s)}).options(&watch{})
+		checked = (&groupMember{member: newMember(s)}).options(&watch{}, []string{plan.Topic})
 	}
 	if err := kgo.ValidateOpts(checked...); err != nil {
 		return nil, (&failure.InvalidClientConfiguration{Client: config.Client.Name}).WithCause(err)
@@ -95,8 +112,8 @@ func (s *source) clientOptions(watch *watch) []kgo.Opt {
 }
 
 // ownedOptions are the options of a consumer with assigned offsets.
-func (s *source) ownedOptions(watch *watch, at map[int32]kgo.Offset) []kgo.Opt {
-	return append(s.clientOptions(watch), kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{s.plan.Topic: at}))
+func (s *source) ownedOptions(watch *watch, topic string, at map[int32]kgo.Offset) []kgo.Opt {
+	return append(s.clientOptions(watch), kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{topic: at}))
 }
 
 // Run runs the group members until the context ends.
@@ -104,7 +121,7 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	s.admission = admission
 	s.ReportTo(admission)
 	defer s.MarkReady()
-	if s.partitions.progress.Dated() {
+	if s.config.Progress.Dated() {
 		var surveys sync.WaitGroup
 		defer surveys.Wait()
 		surveying, cancel := context.WithCancel(ctx)
@@ -117,39 +134,47 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 		}
 		return nil
 	}
-	// All members begin again when the topic is gone: the ends that they know are not those of its successor.
-	for created := s.known.awaited; ; {
+	// All members begin again when a topic is gone: their clients never read its successor.
+	for {
 		group, running := errgroup.WithContext(ctx)
-		for instance := range max(s.plan.Instances, 1) {
-			group.Go(func() error { return s.runMember(running, instance, created) })
-		}
-		err := group.Wait()
-		switch created = errors.Is(err, kerr.UnknownTopicID); {
+		group.Go(func() error { return s.follow(running, group) })
+		switch err := group.Wait(); {
 		case ctx.Err() != nil:
 			return nil
 		case errors.Is(err, kerr.FencedInstanceID):
 			if !s.awaitOwnership(ctx, err) {
 				return nil
 			}
-		case !created:
+		case !errors.Is(err, kerr.UnknownTopicID):
 			return err
 		}
 	}
 }
 
 // Assignment tells which consumer has which partitions, where the domain owns the offsets.
-func (s *source) Assignment() *connector.Assignment { return s.assignment.Load() }
+func (s *source) Assignment() map[string]*connector.Assignment {
+	assignment, _ := s.assignment.Load().(map[string]*connector.Assignment)
+	return assignment
+}
 
 // GroupOffsets implements connector.Grouped. A partition counts also while it has no owner, as in a rebalance or without a broker.
-func (s *source) GroupOffsets() (topicID []byte, offsets map[int32]int64) {
-	s.partitions.mu.Lock()
-	defer s.partitions.mu.Unlock()
-	offsets = map[int32]int64{}
-	for number, at := range s.partitions.list {
-		offsets[number] = -1
-		if at.continues {
-			offsets[number] = at.settled
+func (s *source) GroupOffsets() (offsets []message.GroupOffset) {
+	for _, p := range s.allTopics() {
+		var of message.GroupOffset
+		if s.several {
+			of.Topic = p.topic
 		}
+		p.mu.Lock()
+		if id := p.id; id != (kadm.TopicID{}) {
+			of.TopicID = id[:]
+		}
+		for number, at := range p.list {
+			if of.Partition, of.Next = number, -1; at.continues {
+				of.Next = at.settled
+			}
+			offsets = append(offsets, of)
+		}
+		p.mu.Unlock()
 	}
-	return s.partitions.topicID, offsets
+	return offsets
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"strings"
 	"time"
 
 	"nervix/runtime/clock"
@@ -15,13 +16,13 @@ import (
 // fencedPause is the time between two questions of a fenced source whether it is the owner.
 const fencedPause = time.Second
 
-// instanceID returns the group.instance.id of a member; nil for a dynamic one. It depends on the topic, because a broker
+// instanceID returns the group.instance.id of a member; nil for a dynamic one. It depends on the topics, because a broker
 // need not rebalance for a static member that returns with another subscription.
 func (s *source) instanceID(instance uint64) *string {
 	if s.ownership == nil {
 		return nil
 	}
-	digest := sha256.Sum256([]byte(s.plan.Topic + " " + s.ownership.ID()))
+	digest := sha256.Sum256([]byte(strings.Join(s.names, ",") + " " + s.ownership.ID()))
 	return new(fmt.Sprintf("nervix-%x-%d", digest[:12], instance))
 }
 

@@ -7,7 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 
@@ -78,17 +77,6 @@ func retryDelay(fails int) time.Duration {
 		backoff.Next()
 	}
 	return backoff.Next()
-}
-
-// findTopic returns the ID of a topic that exists.
-func findTopic(ctx context.Context, client *kgo.Client, topic string) (kadm.TopicID, error) {
-	limit, cancel := context.WithTimeout(ctx, probeTimeout)
-	defer cancel()
-	topics, err := kadm.NewClient(client).ListTopics(limit, topic)
-	if err == nil {
-		err = topics.Error()
-	}
-	return topics[topic].ID, missing(err, topic)
 }
 
 // missing names the topic in the error that says it does not exist.

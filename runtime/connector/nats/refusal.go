@@ -32,7 +32,7 @@ var streamStates = []jetstream.ErrorCode{
 
 // messageFault returns why JetStream will never store a message; nil for a refusal that can pass. The description of
 // an error may repeat a header, so only its code is shown.
-func messageFault(err error, message *nats.Msg, stream func() *jetstream.StreamConfig) error {
+func messageFault(err error, message *nats.Msg, stream func() *jetstream.StreamInfo) error {
 	api, is := errors.AsType[*jetstream.APIError](err)
 	switch {
 	case !is:
@@ -40,7 +40,7 @@ func messageFault(err error, message *nats.Msg, stream func() *jetstream.StreamC
 		return (&failure.MessageTooLarge{}).WithCause(err)
 	case api.ErrorCode == storeFailed:
 		// A full stream gives the same answer as one that could not hold the message even if it were empty.
-		if config := stream(); config != nil && config.MaxBytes > 0 && storedSize(message, config.Storage) > config.MaxBytes {
+		if info := stream(); info != nil && info.Config.MaxBytes > 0 && storedSize(message, info.Config.Storage) > info.Config.MaxBytes {
 			return (&failure.MessageTooLarge{}).WithCause(err)
 		}
 	case api.Code == http.StatusBadRequest && !slices.Contains(streamStates, api.ErrorCode):
@@ -61,17 +61,32 @@ func storedSize(message *nats.Msg, storage jetstream.StorageType) int64 {
 	return size + 30
 }
 
-// stream asks for the stream of the subject; nil without an answer, or the right to ask.
-func (s *sink) stream(ctx context.Context, timeout time.Duration) *jetstream.StreamInfo {
-	limit, cancel := context.WithTimeout(ctx, timeout)
+// streams asks for the streams of subjects, once for each.
+type streams struct {
+	js      jetstream.JetStream
+	timeout time.Duration
+	known   map[string]*jetstream.StreamInfo
+	// mute tells that a question got no answer, as without the right to ask. No other follows.
+	mute bool
+}
+
+// of returns nil without a stream or an answer.
+func (s *streams) of(ctx context.Context, subject string) *jetstream.StreamInfo {
+	if info, asked := s.known[subject]; asked || s.mute {
+		return info
+	}
+	if s.known == nil {
+		s.known = map[string]*jetstream.StreamInfo{}
+	}
+	limit, cancel := context.WithTimeout(ctx, s.timeout)
 	defer cancel()
-	name, err := s.js.StreamNameBySubject(limit, s.subject)
-	if err != nil {
-		return nil
+	var stream jetstream.Stream
+	name, err := s.js.StreamNameBySubject(limit, subject)
+	if err == nil {
+		stream, err = s.js.Stream(limit, name)
 	}
-	stream, err := s.js.Stream(limit, name)
-	if err != nil {
-		return nil
+	if s.known[subject], s.mute = nil, err != nil && !errors.Is(err, jetstream.ErrStreamNotFound); err == nil {
+		s.known[subject] = stream.CachedInfo()
 	}
-	return stream.CachedInfo()
+	return s.known[subject]
 }

@@ -29,13 +29,15 @@ type sink struct {
 	delivery revision.Delivery
 	window   connector.Window
 	notices  *connector.Notices
+	strays   *connector.Strays
 	// skipped counts the messages that JetStream has confirmed and not stored, because it knew their Nats-Msg-Id.
 	skipped atomic.Int64
 
-	mu   sync.Mutex // Publish and Close exclude each other
-	conn *connection
-	js   jetstream.JetStream
-	used bool // Publish has been called
+	mu      sync.Mutex // Publish and Close exclude each other
+	conn    *connection
+	js      jetstream.JetStream
+	denials *denials
+	used    bool // Publish has been called
 	// looked is when the stream was asked how it keeps messages. secretive tells that it has not answered.
 	looked    time.Time
 	secretive bool
@@ -51,10 +53,11 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 		return nil, err
 	}
 	// A message is reported as unconfirmed instead of being held back while nobody is connected.
-	dialer.options = append(dialer.options, nats.ReconnectBufSize(-1), nats.ErrorHandler(func(*nats.Conn, *nats.Subscription, error) {}))
+	dialer.options = append(dialer.options, nats.ReconnectBufSize(-1))
+	window := connector.NewWindow(config.Delivery, flushTimeout)
 	return &sink{
 		dialer: dialer, subject: plan.Subject, emitter: config.Emitter, delivery: config.Delivery,
-		window: connector.NewWindow(config.Delivery, flushTimeout), notices: config.Notices,
+		window: window, notices: config.Notices, strays: connector.NewStrays(plan.Subject, window.Timeout),
 	}, nil
 }
 
@@ -81,8 +84,11 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	defer s.mu.Unlock()
 	s.used = true
 	defer func() {
-		if ctx.Err() != nil || s.forbidden() != nil {
-			s.disconnect(ctx) // the connection may be cut, or keeps its last error
+		if s.conn == nil {
+			return
+		}
+		if _, denied := s.denials.of(""); ctx.Err() != nil || denied != nil || s.forbidden() != nil {
+			s.disconnect(ctx) // the connection may be cut, or keeps its refusals
 		}
 	}()
 	if s.conn != nil {
@@ -93,11 +99,15 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 		return
 	}
 	defer context.AfterFunc(ctx, s.conn.cut)() // it may be a new one
+	var asked *streams
 	if s.delivery.Mode == revision.AckModeNoAck {
 		s.publishCore(ctx, messages, outcomes)
-		return
+	} else {
+		asked = &streams{js: s.js, timeout: min(s.window.Timeout, dialTimeout)}
+		s.publishConfirmed(ctx, messages, outcomes, asked)
 	}
-	s.publishConfirmed(ctx, messages, outcomes)
+	s.strays.Judge(len(messages), func(i int) (string, *error) { return messages[i].Topic(s.subject), &outcomes[i] },
+		func(subject string) bool { return s.writable(ctx, subject, asked) })
 }
 
 // connect dials on first use; a connection that was made comes back by itself,
@@ -109,7 +119,8 @@ func (s *sink) connect(ctx context.Context) error {
 	case s.conn != nil && !s.conn.IsClosed():
 		return nats.ErrDisconnected
 	}
-	conn, err := s.dialer.dial(ctx)
+	s.denials = &denials{changed: make(chan struct{}, 1), subjects: map[string]error{}}
+	conn, err := s.dialer.dial(ctx, nats.ErrorHandler(s.denials.note))
 	if err != nil {
 		return err
 	}
@@ -139,18 +150,20 @@ func (s *sink) publishCore(ctx context.Context, messages []connector.Message, ou
 			break
 		}
 	}
-	limit, cancel := context.WithTimeout(ctx, s.window.Timeout)
-	defer cancel()
-	if err := cmp.Or(s.conn.FlushWithContext(limit), s.forbidden()); err != nil {
-		for i := range outcomes {
-			if outcomes[i] == nil {
-				outcomes[i] = s.unavailable(err)
-			}
+	err := s.flush(ctx)
+	if _, denied := s.denials.of(""); err == nil && denied == nil {
+		return
+	}
+	for i := range outcomes {
+		if outcomes[i] == nil && err != nil {
+			outcomes[i] = s.unavailable(err)
+		} else if outcomes[i] == nil {
+			outcomes[i] = s.denied(messages[i].Topic(s.subject))
 		}
 	}
 }
 
-// forbidden returns the server's refusal of the subject. It arrives before the answer to a flush, and fails no call.
+// forbidden returns the server's last refusal of a subject.
 func (s *sink) forbidden() error {
 	if s.conn != nil && errors.Is(s.conn.LastError(), nats.ErrPermissionViolation) {
 		return s.conn.LastError()
@@ -159,7 +172,7 @@ func (s *sink) forbidden() error {
 }
 
 // publishConfirmed publishes through JetStream: a PubAck is what success means.
-func (s *sink) publishConfirmed(ctx context.Context, messages []connector.Message, outcomes []error) {
+func (s *sink) publishConfirmed(ctx context.Context, messages []connector.Message, outcomes []error, asked *streams) {
 	futures := make([]jetstream.PubAckFuture, len(messages))
 	send := func(record int) error {
 		out, err := s.message(messages[record])
@@ -172,21 +185,26 @@ func (s *sink) publishConfirmed(ctx context.Context, messages []connector.Messag
 		}
 		return err
 	}
-	stream := sync.OnceValue(func() *jetstream.StreamConfig {
-		if info := s.stream(ctx, min(s.window.Timeout, dialTimeout)); info != nil {
-			return &info.Config
+	// The refusal of a computed subject must not end the sending, so it passes for that of a record meanwhile.
+	strays := map[int]error{}
+	s.window.Futures(outcomes, send, func(record int) error {
+		outcome := s.await(ctx, futures[record], asked)
+		if errors.Is(outcome, failure.CodeInvalidTopic) {
+			strays[record], outcome = outcome, &connector.RecordError{Cause: outcome}
 		}
-		return nil
+		return outcome
 	})
-	s.window.Futures(outcomes, send, func(record int) error { return s.await(ctx, futures[record], stream) })
-	if slices.Contains(outcomes, nil) && !s.secretive && time.Since(s.looked) >= time.Minute {
-		s.warnOfLosses(ctx)
+	for record, outcome := range strays {
+		outcomes[record] = outcome
+	}
+	if stored := slices.Index(outcomes, nil); stored >= 0 && !s.secretive && time.Since(s.looked) >= time.Minute {
+		s.warnOfLosses(ctx, messages[stored].Topic(s.subject))
 	}
 }
 
 // warnOfLosses tells of a stream that confirms what it does not keep. A user without the right to ask gets no answer, and waits once.
-func (s *sink) warnOfLosses(ctx context.Context) {
-	info, warning := s.stream(ctx, time.Second), ""
+func (s *sink) warnOfLosses(ctx context.Context, subject string) {
+	info, warning := (&streams{js: s.js, timeout: time.Second}).of(ctx, subject), ""
 	switch s.looked, s.secretive = time.Now(), info == nil && s.looked.IsZero(); {
 	case info == nil:
 		return
@@ -199,27 +217,41 @@ func (s *sink) warnOfLosses(ctx context.Context) {
 }
 
 // await returns the outcome of one message.
-func (s *sink) await(ctx context.Context, future jetstream.PubAckFuture, stream func() *jetstream.StreamConfig) error {
-	select {
-	case confirmed := <-future.Ok():
-		if confirmed.Duplicate {
-			s.notices.Show("skipped rows", strconv.FormatInt(s.skipped.Add(1), 10))
+func (s *sink) await(ctx context.Context, future jetstream.PubAckFuture, asked *streams) error {
+	subject := future.Msg().Subject
+	for {
+		if err := s.denied(subject); err != nil {
+			return err
 		}
-		return nil
-	case err := <-future.Err():
-		switch {
-		case errors.Is(err, jetstream.ErrNoStreamResponse) || errors.Is(err, nats.ErrNoResponders):
-			return s.unavailable(&failure.NoStream{Subject: s.subject})
-		case errors.Is(err, jetstream.ErrAsyncPublishTimeout):
-			return s.unavailable(cmp.Or[error](s.forbidden(), &failure.Unconfirmed{Waited: s.window.Timeout}))
+		select {
+		case <-s.denials.changed:
+		case confirmed := <-future.Ok():
+			if confirmed.Duplicate {
+				s.notices.Show("skipped rows", strconv.FormatInt(s.skipped.Add(1), 10))
+			}
+			return nil
+		case err := <-future.Err():
+			return s.explain(ctx, err, future.Msg(), asked)
+		case <-ctx.Done():
+			return s.unavailable(context.Cause(ctx))
 		}
-		if fault := messageFault(err, future.Msg(), stream); fault != nil {
-			return &connector.RecordError{Cause: fault}
-		}
-		return s.unavailable(err)
-	case <-ctx.Done():
-		return s.unavailable(context.Cause(ctx))
 	}
+}
+
+// explain returns the outcome of a message that JetStream has not confirmed. A stream without a leader answers as little as a missing one.
+func (s *sink) explain(ctx context.Context, err error, message *nats.Msg, asked *streams) error {
+	switch unheard := errors.Is(err, jetstream.ErrNoStreamResponse) || errors.Is(err, nats.ErrNoResponders); {
+	case unheard && message.Subject != s.subject && asked.of(ctx, message.Subject) == nil && !asked.mute:
+		return s.unavailable(connector.InvalidTopic(subjectKind, message.Subject, "has no stream"))
+	case unheard:
+		return s.unavailable(&failure.NoStream{Subject: strings.Clone(message.Subject)})
+	case errors.Is(err, jetstream.ErrAsyncPublishTimeout):
+		return s.unavailable(cmp.Or[error](s.forbidden(), &failure.Unconfirmed{Waited: s.window.Timeout}))
+	}
+	if fault := messageFault(err, message, func() *jetstream.StreamInfo { return asked.of(ctx, message.Subject) }); fault != nil {
+		return &connector.RecordError{Cause: fault}
+	}
+	return s.unavailable(err)
 }
 
 // classify marks the errors of the client library that belong to one record.
@@ -232,7 +264,12 @@ func classify(err error) error {
 
 // message builds the message; the client library copies the payload when it is sent.
 func (s *sink) message(from connector.Message) (*nats.Msg, error) {
-	message := &nats.Msg{Subject: s.subject, Data: from.Payload}
+	message := &nats.Msg{Subject: from.Topic(s.subject), Data: from.Payload}
+	if message.Subject != s.subject {
+		if reason := computedFault(message.Subject); reason != "" {
+			return nil, &connector.RecordError{Cause: connector.InvalidTopic(subjectKind, message.Subject, reason)}
+		}
+	}
 	for _, header := range from.Headers {
 		if reason := headerFault(header); reason != "" {
 			return nil, &connector.RecordError{Cause: &failure.InvalidHeader{Reason: reason}}
