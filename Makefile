@@ -232,6 +232,13 @@ $(BIN)/rabbitmq:
 rabbitmq: build $(BIN)/rabbitmq ## Test the connector against RabbitMQ; KILLS=30 kills each side so often
 	RABBITMQ=$(abspath $(BIN))/rabbitmq $(PART) -count=1
 
+$(BIN)/librdkafka:
+	$(CONDA) $(abspath $@) python=3.12 python-confluent-kafka=2 ruff=0.14 mypy=1.19
+
+kafka: build $(BIN)/librdkafka ## Test Kafka against the mock cluster, the producer and the consumer of librdkafka
+	cd tools/test/librdkafka && PATH=$(abspath $(BIN))/librdkafka/bin:$$PATH && ruff check -n && ruff format -n --check && mypy --cache-dir=/dev/null .
+	LIBRDKAFKA_PYTHON=$(abspath $(BIN))/librdkafka/bin/python $(PART) -count=1
+
 $(BIN)/moto:
 	$(CONDA) $(abspath $@) moto=5.1 flask flask-cors
 

@@ -161,6 +161,13 @@
   tests:
     - packages: [./runtime/connector/rabbitmq, ./runtime/connector/connectortest, ./tools/test/scenario]
       run: ^Test(WhatIsParticularToTheBroker|RabbitMQ)$|Conforms/^RABBITMQ|^TestMatrix$/^RABBITMQ
+- target: kafka
+  tier: full
+  when: [runtime/connector/kafka, tools/test/librdkafka]
+  lane: waiting
+  tests:
+    - packages: [./tools/test/scenario]
+      run: ^TestLibrdkafka$
 - target: sqs
   tier: full
   when: [runtime/connector/sqs]

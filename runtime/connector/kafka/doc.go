@@ -5,7 +5,7 @@
 // failed record is tried again alone, and holds back the commit of those behind it.
 // No offset of a record
 // that is not settled is ever committed, whatever a rebalance does. Where the domain owns the offsets
-// there is no group: the source divides the partitions over its consumers itself, follows the topic,
+// there is no group: the source divides the partitions of each topic over consumers itself, follows them,
 // and saves through connector.OffsetStore what a group would commit. A sink produces with a bounded
 // window of unconfirmed records, in rounds that keep the order of each key. Only a broker creates topics.
 //

@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 )
@@ -89,12 +90,14 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	return err
 }
 
+var _ connector.Grouped = (*source)(nil)
+
 // GroupOffsets implements connector.Grouped.
-func (s *source) GroupOffsets() (topicID []byte, offsets map[int32]int64) {
+func (s *source) GroupOffsets() []message.GroupOffset {
 	if l := s.linked.Load(); l != nil && l.stream != nil {
 		return l.stream.offsets()
 	}
-	return nil, nil
+	return nil
 }
 
 func (s *source) started() bool {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/zeebo/xxh3"
 
+	"nervix/generated/message"
 	"nervix/runtime/ack"
 	"nervix/runtime/connector"
 	"nervix/runtime/watermark"
@@ -58,7 +59,7 @@ type Stream[Receipt any] struct {
 // positioned is a Stream with any receipts.
 type positioned interface {
 	serve(*watermark.Source)
-	offsets() (life []byte, next map[int32]int64)
+	offsets() []message.GroupOffset
 	close()
 }
 
@@ -174,18 +175,18 @@ func (s *Stream[Receipt]) survey(progress *watermark.Source, report func([]int32
 	}
 }
 
-func (s *Stream[Receipt]) offsets() ([]byte, map[int32]int64) {
+func (s *Stream[Receipt]) offsets() []message.GroupOffset {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.log == nil {
-		return nil, nil
+		return nil
 	}
 	next := s.standing.Floor
 	if next >= s.inherited {
 		next = max(next, s.next)
 	}
 	next, _ = s.firstOpen(next)
-	return s.lifeID(), map[int32]int64{0: next}
+	return []message.GroupOffset{{TopicID: s.lifeID(), Next: next}}
 }
 
 // lifeID is the life as an archive has it. s.mu is held.
