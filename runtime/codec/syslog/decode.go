@@ -61,9 +61,6 @@ func (d *Decoder) AppendLines(body []byte, onError func(record int, err error)) 
 func (d *Decoder) Append(payload []byte) error {
 	payload = bytes.TrimSuffix(bytes.TrimSuffix(charset.TrimMark(payload), []byte("\n")), []byte("\r"))
 	if err := d.message.scan(payload); err != nil {
-		if charset.Wide(payload) {
-			return &failure.MalformedPayload{Format: Name, Reason: codec.WideText}
-		}
 		return err
 	}
 	row, columns := d.columns.Begin()
@@ -100,10 +97,7 @@ func (d *Decoder) part(part, row int, column *codec.Column, field *revision.Fiel
 		return nil
 	}
 	if part == timestamp {
-		nanoseconds, ok := instant.Parse(value)
-		if !ok {
-			return &failure.FieldType{Name: field.Name, Expected: instant.Expected(value)}
-		}
+		nanoseconds, _ := instant.Parse(value) // the scan keeps no other time
 		column.Set64(row, uint64(nanoseconds))
 		return nil
 	}

@@ -2,6 +2,7 @@ package syslog
 
 import (
 	"strconv"
+	"unsafe"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -134,11 +135,18 @@ func (e *Encoder) data(to []byte, row int) ([]byte, error) {
 	if view == nil {
 		return append(to, nilValue), nil
 	}
-	start := len(to)
-	to = append(to, view.Text(row)...)
-	s := &scanner{data: to, at: start}
-	if !s.elements() || s.at != len(to) {
+	data := view.Text(row)
+	s := &scanner{data: unsafe.Slice(unsafe.StringData(data), len(data))}
+	if !s.elements() || s.at != len(s.data) {
 		return to, e.unfit(structuredData, "has not the form of RFC 5424")
+	}
+	quoted, escaped := false, false
+	for _, c := range s.data {
+		if c == ']' && quoted && !escaped {
+			to = append(to, '\\')
+		}
+		to = append(to, c)
+		quoted, escaped = quoted != (c == '"' && !escaped), quoted && !escaped && c == '\\'
 	}
 	return to, nil
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"nervix/runtime/text/instant"
 )
@@ -16,15 +15,13 @@ var olderStamps = []struct {
 	layout string
 }{{4, "Jan _2 15:04:05 2006"}, {4, "Jan _2 2006 15:04:05"}, {3, "Jan _2 15:04:05"}}
 
-// zones are words behind a time that are no host. Several have more than one offset, so none is applied.
-var zones = strings.Fields("UTC GMT CET CEST EET EEST WET WEST BST MSK IST JST KST EST EDT CST CDT MST MDT PST PDT")
+// zones are words behind a time that are no host: the abbreviations of the time zone database. Several have more than one
+// offset, so none is applied.
+var zones = strings.Fields(`UTC GMT CET CEST EET EEST WET WEST MET MEST BST MSK IST IDT JST KST HKT PKT SGT WIB WIT WITA ChST SST
+	EST EDT CST CDT MST MDT PST PDT AST ADT NST NDT AKST AKDT HST HDT AEST AEDT ACST ACDT AWST NZST NZDT SAST WAT CAT EAT`)
 
-// hasVersion reports whether a number and a blank follow, as in RFC 5424. A counter of Cisco ends in a colon instead.
-func (s scanner) hasVersion() bool {
-	start := s.at
-	s.number(true, 3)
-	return s.at == len(s.data) || s.at > start && s.data[s.at] == ' '
-}
+// offsetLayouts are those of a zone that is written as a number.
+var offsetLayouts = []string{"-0700", "-07:00", "-07"}
 
 // scanOlder reads what follows the priority in RFC 3164: time, host, tag and text. That RFC only describes what senders do, so
 // each part may be missing, and what fits no part is text.
@@ -39,18 +36,7 @@ func (m *message) scanOlder(s *scanner) {
 		}
 	}
 	m.scanTag(s)
-	if m.texts[text] = s.data[s.at:]; !utf8.Valid(m.texts[text]) {
-		// Each byte that is no UTF-8 is a letter of Latin-1.
-		m.widened = m.widened[:0]
-		for rest := m.texts[text]; len(rest) > 0; {
-			letter, size := utf8.DecodeRune(rest)
-			if size == 1 {
-				letter = rune(rest[0])
-			}
-			m.widened, rest = utf8.AppendRune(m.widened, letter), rest[size:]
-		}
-		m.texts[text] = m.widened
-	}
+	m.texts[text] = s.data[s.at:]
 }
 
 // scanCounted reads the beginning that Cisco writes: "123: ", perhaps "host: ", and the time.
@@ -71,15 +57,12 @@ func (m *message) scanCounted(s *scanner) bool {
 	return true
 }
 
-// scanStamp reads a time of RFC 3339, or an older one. That counts as UTC, in the year that is nearest to now.
+// scanStamp reads a time of RFC 3339, or an older one. Without an offset that counts as UTC, in the year that is nearest to now.
 func (m *message) scanStamp(s *scanner) bool {
 	start := s.at
-	if word := s.name(); len(word) > 0 && word[0]-'0' < 10 {
-		if _, is := instant.Parse(word); is {
-			m.texts[timestamp] = word
-			s.skip(' ')
-			return true
-		}
+	if word := s.name(); len(word) > 0 && word[0]-'0' < 10 && m.readTime(word) {
+		s.skip(' ')
+		return true
 	}
 	for _, form := range olderStamps {
 		s.at = start
@@ -97,15 +80,31 @@ func (m *message) scanStamp(s *scanner) bool {
 			at = nearest(at, m.now())
 		}
 		s.skip(' ')
-		if end := s.at; !slices.Contains(zones, string(bytes.TrimSuffix(s.name(), []byte(":")))) || !s.skip(' ') {
-			s.at = end
-		}
-		m.stamp = instant.Append(m.stamp[:0], at.UnixNano())
+		m.stamp = instant.Append(m.stamp[:0], at.Add(-s.zone()).UnixNano())
 		m.texts[timestamp] = m.stamp
 		return true
 	}
 	s.at = start
 	return false
+}
+
+// zone reads the zone behind a time, if there is one, and returns its offset.
+func (s *scanner) zone() time.Duration {
+	start := s.at
+	word := bytes.TrimSuffix(s.name(), []byte(":"))
+	if len(word) > 0 && s.skip(' ') {
+		if slices.Contains(zones, string(word)) {
+			return 0
+		}
+		for i := 0; i < len(offsetLayouts) && (word[0] == '+' || word[0] == '-'); i++ {
+			if at, err := time.Parse(offsetLayouts[i], string(word)); err == nil {
+				_, seconds := at.Zone()
+				return time.Duration(seconds) * time.Second
+			}
+		}
+	}
+	s.at = start
+	return 0
 }
 
 // nearest gives a time without a year the one that brings it nearest to now, so that December read in January is the last.

@@ -79,21 +79,42 @@ func TestTheOlderForm(t *testing.T) {
 	}
 }
 
-func TestDecodeRefusals(t *testing.T) {
+func TestAFaultyHeaderCostsNoMessage(t *testing.T) {
 	d := decoderOf(t, shape.SyslogRecord())
-	for _, payload := range []string{
-		"", "<", "<1", "<1>", "1>1 - - - - - -", "<192>1 - - - - - -", "<01>1 - - - - - -", "<1>0 - - - - - -", "<1>01 - - - - - -", "<1>1", "<1>1 - - - -", "<1>1 - - - - -",
-		"<1>1  - - - - -", "<1>1 - h\x7f - - - -", "<1>1 - h\xc3\xa9 - - - -", "<1>1 - - - - - x", "<1>1 - - - - - -x", "<1>1 - - - - - []", "<1>1 - - - - - [a", "<1>1 - - - - - [a b]",
-		`<1>1 - - - - - [a b="]"]`, `<1>1 - - - - - [a b="c]`, "<1>1 - - - - - [a b=\"\xff\"]", "<1>1 - - - - - - \xff", "<1>1 - - - - - [a]x",
+	d.message.now = func() time.Time { return time.Date(2026, 1, 2, 0, 0, 0, 0, time.UTC) }
+	for payload, want := range map[string]string{
+		"door 3 forced open":                              "1|5|0|||||||door 3 forced open",
+		"1 - - - - - - bare":                              "1|5|0|||||||1 - - - - - - bare",
+		"<192>1 - - - - - -":                              "1|5|0|||||||<192>1 - - - - - -",
+		"<012>3 fans stopped":                             "1|4|0|||||||3 fans stopped",
+		"<12>1 fan stopped":                               "1|4|0|||||||1 fan stopped",
+		"<12>1 1767225600.25 ap7 events client left":      "1|4|1|2026-01-01T00:00:00.25Z|ap7|events||||client left",
+		"<12>1 - till4 pos web.1 - drawer open":           "1|4|1||till4|pos|web.1|||drawer open",
+		"<12>1 - till4 pos - - [no data":                  "1|4|1||till4|pos||||[no data",
+		`<12>1 - till4 pos - - [x@1 seat="[4]"] open`:     `1|4|1||till4|pos|||[x@1 seat="[4]"]|open`,
+		"<12>1 2026-01-05T09:30:00 till4 pos - - - open":  "1|4|1|2026-01-05T09:30:00Z|till4|pos||||open",
+		"<12>1 yesterday till4 pos - - - open":            "1|4|1||till4|pos||||open",
+		"<12>1 - h - - - [a b=\"\xe4\"] Ger\xe4t offen":   `1|4|1||h||||[a b="ä"]|Gerät offen`,
+		"<12>1 - kässe pos - - - open":                    "1|4|1|||||||kässe pos - - - open",
+		"<12>Jan  5 09:30:00 NZDT gate7 sshd[9]: refused": "1|4|0|2026-01-05T09:30:00Z|gate7|sshd|9|||refused",
+		"<12>Jan  5 09:30:00 +0100 gate7 sshd[9]: no":     "1|4|0|2026-01-05T08:30:00Z|gate7|sshd|9|||no",
 	} {
+		require.NoError(t, d.Append([]byte(payload)), payload)
+		columns, _ := d.Finish()
+		var got []string
+		for _, column := range columns {
+			got = append(got, strings.TrimSuffix(column.ValueStr(0), "(null)"))
+		}
+		require.Equal(t, want, strings.Join(got, "|"), payload)
+		e, err := NewEncoder(plan, shape.SyslogRecord())
+		require.NoError(t, err)
+		written, _, failed := e.Encode(columns, 1, nil)
+		require.Empty(t, failed, payload)
+		require.Equal(t, strings.Contains(payload, "[4]"), strings.Contains(string(written), `[x@1 seat="[4\]"] open`))
+	}
+	for _, payload := range []string{"", "\xff\xfe<\x001\x00>\x00"} {
 		require.ErrorIs(t, d.Append([]byte(payload)), failure.CodeMalformedPayload, "%q", payload)
 	}
-	require.ErrorIs(t, d.Append([]byte("<1>1 yesterday - - - - -")), failure.CodeFieldType)
-	require.Zero(t, d.Rows())
-	bad := 0
-	require.Equal(t, 3, d.AppendLines([]byte("<1>1 - - - - - -\n\n<1>\n<2>1 - - - - - - m\n"), func(record int, err error) { bad += record + 1 }))
-	require.Equal(t, 2, bad)
-	require.Equal(t, 2, d.Rows())
 }
 
 // A schema declares some of the parts, in any order; what it requires must be there.
@@ -130,7 +151,7 @@ func TestEncodeRefusals(t *testing.T) {
 	text := datatype.Type{Kind: datatype.KindString}
 	for part, values := range map[int][]string{
 		hostname: {"", "-", "a b", "é", strings.Repeat("x", 256)}, appName: {strings.Repeat("x", 49)}, procID: {strings.Repeat("x", 129)}, msgID: {strings.Repeat("x", 33)},
-		structuredData: {"", "-", "[", "[a]x", "[a b=c]", "[a b=\"]\"]"},
+		structuredData: {"", "-", "[", "[a]x", "[a b=c]"},
 	} {
 		field := shape.SyslogRecord().Fields[part]
 		require.Equal(t, text, field.Type)
@@ -263,7 +284,7 @@ func FuzzDecode(f *testing.F) {
 		require.NoError(t, d.Append(written), "%q", written)
 		again, _ := d.Finish()
 		for i := range columns {
-			if i != timestamp { // written in microseconds
+			if i != timestamp && i != version && i != structuredData { // written in microseconds, as at least 1, and with escapes
 				require.Equal(t, columns[i].String(), again[i].String())
 			}
 		}
