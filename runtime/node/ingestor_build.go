@@ -9,6 +9,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
 	"nervix/runtime/codec/format"
+	"nervix/runtime/codec/text"
 	"nervix/runtime/connector"
 	"nervix/runtime/program"
 	"nervix/runtime/watermark"
@@ -66,6 +67,9 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 // compileDecoder compiles the codec and keeps the decoder.
 func (n *ingestor) compileDecoder(schema *revision.Schema) error {
 	decoder, err := format.Decoder(n.codec, schema, n.task.env.files())
+	if _, plain := n.plan.Source.(*revision.RedisStreamSource); plain {
+		text.Untyped(decoder)
+	}
 	if err == nil {
 		err = n.bindSchemas(schema)
 	}

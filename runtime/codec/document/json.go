@@ -10,13 +10,14 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
+	"nervix/runtime/text/charset"
 )
 
 const jsonFormat = revision.DocumentFormatJson
 
 // readJSON reads RFC 8259: valid UTF-8, and no name twice in one object.
 func readJSON(payload []byte) (any, error) {
-	in := &jsonReader{text: payload, decoder: jsontext.NewDecoder(bytes.NewBuffer(payload))}
+	in := &jsonReader{text: payload, decoder: jsontext.NewDecoder(bytes.NewBuffer(charset.WithoutHalves(payload)))}
 	value, err := in.value(0)
 	if err != nil {
 		return nil, err

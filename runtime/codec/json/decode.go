@@ -5,6 +5,7 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 
+	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
@@ -52,6 +53,9 @@ type Decoder struct {
 	found []int
 	// lenient passes over a member that a path has met before.
 	lenient bool
+	// cell is nil unless strings may hold values of other types, and cells makes one for another decoder.
+	cell  Cell
+	cells func([]codec.Field, *codec.Columns) Cell
 
 	// text is what is scanned now, blank its white space, path the element that is scanned, err why
 	// scanning failed.
@@ -68,6 +72,7 @@ type member struct {
 	key    key
 	field  *codec.Field
 	column *codec.Column
+	index  int
 	// seen is the serial of the last record that held the field.
 	seen uint64
 	// after came behind this one the last time. Records mostly repeat the order of those before.
@@ -111,7 +116,31 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (*Decoder, error)
 func (d *Decoder) Another() codec.Decoder {
 	made := &Decoder{fields: d.fields, index: d.index, strict: d.strict, columns: d.columns.Another(), vectors: d.vectors, paths: d.paths, places: d.places}
 	made.begin()
+	if d.cells != nil {
+		made.ReadCells(d.cells)
+	}
 	return made
+}
+
+// Cell writes what a text spells into a field of the current row.
+type Cell func(field int, text []byte) error
+
+// ReadCells lets a member that is a string hold the value of a field of another type.
+func (d *Decoder) ReadCells(cells func([]codec.Field, *codec.Columns) Cell) {
+	d.cell, d.cells = cells(d.fields, d.columns), cells
+}
+
+// cellValue scans a string into a field of another type.
+func (d *Decoder) cellValue(at int, m *member) (int, bool) {
+	end, ok := d.skipValue(at, 1)
+	if !ok {
+		return end, false
+	}
+	d.scratch, _ = unescape(d.scratch[:0], d.text[at:end]) // it was just checked
+	if d.err = d.cell(m.index, d.scratch); d.err != nil {
+		return at, false
+	}
+	return end, true
 }
 
 // begin makes the members, and expects them in the order of the fields.
@@ -120,7 +149,7 @@ func (d *Decoder) begin() {
 	keys, last := keys(d.fields), &d.start
 	for i := range d.members {
 		m := &d.members[i]
-		m.key, m.field, m.column = keys[i], &d.fields[i], d.columns.Column(i)
+		m.key, m.field, m.column, m.index = keys[i], &d.fields[i], d.columns.Column(i), i
 		if m.field.Others {
 			d.others, d.strict = m, false
 		} else if !m.field.Nested {
@@ -294,11 +323,17 @@ func (d *Decoder) record(at, row int) (int, bool) {
 				}
 			}
 			value := at
-			if at, ok = d.value(at, row, next.field, next.column); !ok {
+			spelled := d.cell != nil && text[at] == '"' && next.field.Kind != datatype.KindString
+			if spelled {
+				at, ok = d.cellValue(at, next)
+			} else {
+				at, ok = d.value(at, row, next.field, next.column)
+			}
+			if !ok {
 				d.failed = next
 				return at, false
 			}
-			if next.usual == usualInstant {
+			if next.usual == usualInstant && !spelled {
 				next.minute.remember(text[value:at], next.column, row)
 			}
 		}

@@ -13,7 +13,7 @@
 // and FuzzVectors holds it to what that code does alone.
 //
 // What is accepted is RFC 8259 as jsontext reads it: valid UTF-8, no control characters in
-// strings, paired surrogates, exact number syntax, nothing behind the value. On top of that an
+// strings, exact number syntax, nothing behind the value. Only half a surrogate pair is taken too, as U+FFFD. On top of that an
 // object must stand at the top and no declared field may repeat. Failures name fields, types and
 // offsets, never values. jaq programs are not handled here.
 //

@@ -49,7 +49,7 @@ func FuzzDecode(f *testing.F) {
 	f.Fuzz(func(t *testing.T, payload []byte) {
 		d, err := NewDecoder(codectest.FieldPlan(revision.FieldFormatJson, false, s), s)
 		require.NoError(t, err)
-		want, err := reference(bytes.TrimLeft(payload, charset.Mark))
+		want, err := reference(charset.WithoutHalves(bytes.TrimLeft(payload, charset.Mark)))
 		// What was decoded before gives room for texts and the order of fields.
 		for _, before := range []string{`{}`, `{"name":"` + strings.Repeat("x", 500) + `"}`, ""} {
 			if before != "" {

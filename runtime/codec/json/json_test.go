@@ -117,8 +117,6 @@ func TestDecodeRefuses(t *testing.T) {
 		"escaped control":         {"{\"must\":1,\"string\":\"\\\n\"}", failure.CodeMalformedPayload},
 		"bad escape":              {`{"must":1,"string":"\x"}`, failure.CodeMalformedPayload},
 		"short unicode escape":    {`{"must":1,"string":"\u12"}`, failure.CodeMalformedPayload},
-		"lone surrogate":          {`{"must":1,"string":"\ud800"}`, failure.CodeMalformedPayload},
-		"reversed surrogates":     {`{"must":1,"string":"\ude00\ud83d"}`, failure.CodeMalformedPayload},
 		"open string":             {`{"must":1,"string":"abc`, failure.CodeMalformedPayload},
 		"open escape":             {`{"must":1,"string":"abc\`, failure.CodeMalformedPayload},
 		"leading zero":            {`{"must":01}`, failure.CodeMalformedPayload},
@@ -407,4 +405,11 @@ func TestRoundTrip(t *testing.T) {
 			codectest.RoundTrip(t, s, e, d, func(record []byte) { require.True(t, json.Valid(record), "%q", record) })
 		}
 	})
+}
+
+func TestHalfASurrogatePairIsTheReplacementCharacter(t *testing.T) {
+	d := decoder(t, false, declared{"name", datatype.KindString, true})
+	require.NoError(t, d.Append([]byte(`{"unread":["thanks \ud83c"],"name":"\ude00\ud83d\ud83d\ude00\\ud83d\ud83c"}`)))
+	columns, _ := d.Finish()
+	require.Equal(t, "\ufffd\ufffd😀\\ud83d\ufffd", columns[0].ValueStr(0))
 }

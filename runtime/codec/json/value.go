@@ -11,6 +11,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/runtime/codec"
+	"nervix/runtime/text/charset"
 	"nervix/runtime/text/instant"
 )
 
@@ -221,11 +222,13 @@ func (d *Decoder) anyString(at int, column *codec.Column) int {
 	return end
 }
 
-// unescape appends the meaning of a quoted string; false for an invalid escape, a lone surrogate
-// or bytes that are not UTF-8.
+// unescape appends the meaning of a quoted string; false for an invalid escape or bytes that are not UTF-8.
 func unescape(to, quoted []byte) ([]byte, bool) {
-	to, err := jsontext.AppendUnquote(to, quoted)
-	return to, err == nil
+	longer, err := jsontext.AppendUnquote(to, quoted)
+	if err != nil {
+		longer, err = jsontext.AppendUnquote(to, charset.WithoutHalves(quoted))
+	}
+	return longer, err == nil
 }
 
 // instantRoom is where the quote behind an instant is looked for: nine digits of fraction and an

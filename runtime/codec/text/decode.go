@@ -41,6 +41,16 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (codec.Decoder, e
 	return &single{cells}, nil
 }
 
+// Untyped lets a decoder of JSON read strings as cells, for a system that has only texts. Any other decoder stays as it is.
+func Untyped(decoder codec.Decoder) {
+	if objects, is := decoder.(*json.Decoder); is {
+		objects.ReadCells(func(fields []codec.Field, columns *codec.Columns) json.Cell {
+			c := &cells{fields: fields, columns: columns}
+			return func(field int, text []byte) error { return c.set(field, csv.Cell{Text: text}) }
+		})
+	}
+}
+
 // cells writes texts into the columns of their fields. Every decoder has one.
 type cells struct {
 	fields  []codec.Field

@@ -13,6 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/codectest"
+	"nervix/runtime/codec/json"
 )
 
 var (
@@ -161,4 +162,17 @@ func TestAFormTellsOfAnotherSpelling(t *testing.T) {
 	err := open(t, posted, people).Append([]byte("age=3&FirstName=Ada"))
 	require.ErrorIs(t, err, failure.CodeMissingField)
 	require.EqualError(t, err, "required field 'first_name' is missing: its name has other underscores there; call the field 'firstname'")
+}
+
+func TestUntypedJSONReadsStringsAsCells(t *testing.T) {
+	first, err := json.NewDecoder(codectest.FieldPlan(revision.FieldFormatJson, false, people), people)
+	require.NoError(t, err)
+	Untyped(first)
+	d := first.Another()
+	for _, age := range []string{`" 021"`, `""`, `7`} {
+		require.NoError(t, d.Append([]byte(`{"first_name":"1","age":`+age+`}`)))
+	}
+	require.ErrorIs(t, d.Append([]byte(`{"first_name":"1","age":"old"}`)), failure.CodeFieldType)
+	columns, _ := d.Finish()
+	require.Equal(t, `["1" "1" "1"] [21 (null) 7]`, columns[0].String()+" "+columns[1].String())
 }
