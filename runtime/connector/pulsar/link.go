@@ -28,6 +28,7 @@ const (
 
 var (
 	errEnded    = errors.New("the connection has ended, or the broker has moved the topic")
+	errSkipped  = errors.New("a damaged batch has used up permits, which only a new connection gives back")
 	serverError = regexp.MustCompile(`(?:server|ack response) error: (\w+)`)
 )
 
@@ -115,7 +116,7 @@ func (l *link) close() {
 	}
 }
 
-// witness is the log of the library. It finds three events that show nowhere else, and writes nothing.
+// witness is the log of the library. It finds the events that show nowhere else, and writes nothing.
 type witness struct {
 	log.Entry
 	link  *link
@@ -145,5 +146,12 @@ func (w witness) Warnf(format string, values ...any) {
 func (w witness) Error(words ...any) {
 	if fmt.Sprint(words...) == "Discarding corrupted message" {
 		w.link.notices.Gap(0, "a message, or a batch of them, has a wrong checksum or cannot be unpacked, and was discarded")
+		w.link.end(errSkipped)
+	}
+}
+
+func (w witness) Infof(format string, _ ...any) {
+	if strings.HasPrefix(format, "Chunked message") {
+		w.link.notices.Gap(0, "the chunks of a message did not arrive in time, and were discarded")
 	}
 }

@@ -3,6 +3,7 @@ package pulsar
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"github.com/apache/pulsar-client-go/pulsar"
+	"github.com/apache/pulsar-client-go/pulsar/crypto"
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 
@@ -119,24 +121,32 @@ func TestASilentBrokerConfirmsNothingAndNoAckCountsItsLoss(t *testing.T) {
 	require.EqualValues(t, 2, unconfirmed.config.Notices.List()[0].Records)
 }
 
-func TestPackedBatchesOfAllPartitionsArriveAndADamagedOneIsAGap(t *testing.T) {
+// The damaged batch takes more permits than a consumer has.
+func TestWhatTheLibrarySkipsIsToldAndStopsNothing(t *testing.T) {
 	b := pulsartest.Start(t, "")
 	b.Set(pulsartest.Policy{Partitions: 2})
-	b.PutEntry("t-partition-0", []byte("\x0e\x01damaged entry"))
 	client := clientOf("pulsar://" + b.Address)
 	settings, err := newBroker(client, nil)
 	require.NoError(t, err)
 	l, err := settings.connect(t.Context(), nil)
 	require.NoError(t, err)
 	defer l.close()
-	foreign, err := l.CreateProducer(pulsar.ProducerOptions{Topic: "t", CompressionType: pulsar.LZ4, BatchingMaxMessages: 5, SendTimeout: -1})
-	require.NoError(t, err)
-	var sent []string
-	for i := range 40 {
-		sent = append(sent, strconv.Itoa(i))
-		foreign.SendAsync(t.Context(), &pulsar.ProducerMessage{Payload: []byte(sent[i]), Key: sent[i]}, nil)
+	produce := func(options pulsar.ProducerOptions, count int, payload string) (sent []string) {
+		options.Topic, options.SendTimeout, options.BatchingMaxPublishDelay = "t", -1, time.Hour
+		options.MessageRouter = func(*pulsar.ProducerMessage, pulsar.TopicMetadata) int { return count % 2 }
+		foreign, err := l.CreateProducer(options)
+		require.NoError(t, err)
+		for i := range count {
+			sent = append(sent, payload+strconv.Itoa(i))
+			foreign.SendAsync(t.Context(), &pulsar.ProducerMessage{Payload: []byte(sent[i])}, func(pulsar.MessageID, *pulsar.ProducerMessage, error) {})
+		}
+		require.NoError(t, foreign.FlushWithCtx(t.Context()))
+		return sent
 	}
-	require.NoError(t, foreign.FlushWithCtx(t.Context()))
+	produce(pulsar.ProducerOptions{}, 20, "damaged")
+	b.Damage("t-partition-0", 0)
+	produce(pulsar.ProducerOptions{DisableBatching: true, Encryption: &pulsar.ProducerEncryptionInfo{KeyReader: secrecy{}, MessageCrypto: secrecy{}, Keys: []string{"k"}}}, 11, "secret")
+	sent := slices.Concat(produce(pulsar.ProducerOptions{CompressionType: pulsar.LZ4, BatchingMaxMessages: 5}, 40, ""), produce(pulsar.ProducerOptions{}, 3, "plain"))
 
 	graph, notices := &connectortest.Graph{Acknowledged: true}, connector.NewNotices(func(connector.Notice) {})
 	source, err := OpenSource(t.Context(), connector.SourceConfig{
@@ -149,10 +159,21 @@ func TestPackedBatchesOfAllPartitionsArriveAndADamagedOneIsAGap(t *testing.T) {
 	require.Eventually(t, func() bool {
 		first, _ := b.Subscription("t-partition-0", "s")
 		second, _ := b.Subscription("t-partition-1", "s")
-		return first+second == 0
+		return first == 0 && second == 11
 	}, connectortest.Patience, 5*time.Millisecond)
 	stop()
 	require.NoError(t, <-ended)
 	require.ElementsMatch(t, sent, graph.Records())
-	require.Equal(t, connector.NoticeGap, notices.List()[0].Kind)
+	require.Regexp(t, "wrong checksum.*encrypted|encrypted.*wrong checksum", fmt.Sprint(notices.List()))
+}
+
+// secrecy marks messages as encrypted.
+type secrecy struct {
+	crypto.KeyReader
+	crypto.MessageCrypto
+}
+
+func (secrecy) Encrypt(_ []string, _ crypto.KeyReader, metadata crypto.MessageMetadataSupplier, payload []byte) ([]byte, error) {
+	metadata.UpsertEncryptionKey(*crypto.NewEncryptionKeyInfo("k", []byte("key"), nil))
+	return payload, nil
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/apache/pulsar-client-go/pulsar"
+	"github.com/apache/pulsar-client-go/pulsar/crypto"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
@@ -19,6 +20,12 @@ import (
 
 // mostPrefetched bounds the messages of each partition that wait in the library.
 const mostPrefetched = 256
+
+// chunkLife is how long the library keeps the chunks of an incomplete message. Then it acknowledges them. The time cannot
+// be endless, because each chunked message has a goroutine for that long.
+const chunkLife = time.Hour
+
+var errStalled = errors.New("the graph has taken no message for a long time, so the broker gets the open ones back")
 
 // subscription is what a successor must agree on to take the consumers over.
 type subscription struct {
@@ -70,6 +77,8 @@ func (c *consumers) receive(ctx context.Context, instance int, inbox *pushed.Inb
 			Type: pulsar.Shared, SubscriptionInitialPosition: pulsar.SubscriptionPositionEarliest,
 			ReceiverQueueSize: min(pushed.MostLoans(c.config.Delivery), mostPrefetched), AckWithResponse: true, EnableBatchIndexAcknowledgment: true,
 			AckGroupingOptions: &pulsar.AckGroupingOptions{MaxSize: 1}, MaxReconnectToBroker: new(uint), BackOffPolicyFunc: l.lost,
+			// An encrypted message that the library skips would keep its permit.
+			ExpireTimeOfIncompleteChunk: chunkLife, Decryption: &pulsar.MessageDecryptionInfo{ConsumerCryptoFailureAction: crypto.ConsumerCryptoFailureActionConsume},
 		})
 		return err
 	})
@@ -88,11 +97,20 @@ func (c *consumers) receive(ctx context.Context, instance int, inbox *pushed.Inb
 			return err
 		}
 		var arrivals <-chan pulsar.ConsumerMessage
+		var stalled <-chan time.Time
 		if loans.Room() > 0 {
 			arrivals = consumer.Chan()
+		} else {
+			stalled = time.After(chunkLife / 2) // The permits may have ended within a chunked message.
 		}
 		select {
+		case <-stalled:
+			return errStalled
 		case arrival := <-arrivals:
+			if arrival.GetEncryptionContext() != nil {
+				c.config.Notices.Warn("encrypted", "the topic has encrypted messages, which stay unacknowledged; many of them stop the subscription")
+				continue
+			}
 			lent := loanOf(arrival)
 			if again := expected[lent.mark]; again == nil {
 				inbox.Put(ctx, loans.Lend(lent, c.message(arrival)))

@@ -98,15 +98,18 @@ func (b *Broker) Set(policy Policy) {
 // Put publishes messages.
 func (b *Broker) Put(name string, messages ...connector.Message) {
 	for _, message := range messages {
-		b.PutEntry(name, entryOf(message))
+		b.mu.Lock()
+		b.topic(name).add(entryOf(message))
+		b.mu.Unlock()
 	}
 }
 
-// PutEntry publishes any bytes in the place of a message with its metadata.
-func (b *Broker) PutEntry(name string, entry []byte) {
+// Damage changes the last byte of an entry.
+func (b *Broker) Damage(name string, number int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.topic(name).add(entry)
+	entry := b.topic(name).entries[number]
+	entry[len(entry)-1]++
 }
 
 // Messages returns all that a topic has had.
@@ -161,7 +164,7 @@ func (t *topic) dispatch() {
 			} else {
 				s.next++
 			}
-			s.open[entry], c.permits, idle = c, c.permits-1, 0
+			s.open[entry], c.permits, idle = c, c.permits-sizeOf(t.entries[entry]), 0
 			c.out <- frame(t.entries[entry], `"type": "MESSAGE", "message": {"consumer_id": %s, "message_id": {"ledgerId": 1, "entryId": %d}}`, c.id, entry)
 		}
 	}

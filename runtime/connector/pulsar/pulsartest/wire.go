@@ -108,3 +108,10 @@ func messageOf(entry []byte) (message connector.Message) {
 	}
 	return message
 }
+
+// sizeOf returns the permits that an entry takes: one for each message of its batch.
+func sizeOf(entry []byte) int {
+	var metadata struct{ NumMessagesInBatch int }
+	unsized("MessageMetadata", entry[6:], &metadata)
+	return max(metadata.NumMessagesInBatch, 1)
+}
