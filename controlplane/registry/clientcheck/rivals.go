@@ -41,9 +41,17 @@ func overruled(client *model.Client, entry model.ConfigEntry) string {
 		return "'credential' is given too, and counts in its place"
 	case name == "headers" && given("authorization") != "" && authorizationLine.MatchString(value):
 		return "'authorization' is given too, and counts in place of its line Authorization; its other lines are sent"
+	case client.Type == model.ClientTypeSentry && name == "dsn" && anyDSN.MatchString(value) && !sentryDSN.MatchString(value):
+		return "Sentry refuses every event unless the key has 32 hexadecimal digits and the project is a number"
 	}
 	return ""
 }
+
+// anyDSN matches what the connector takes and what has no secret. Other servers of Sentry's protocol may take it too.
+var (
+	anyDSN    = regexp.MustCompile(`^(?i)https?://[^{]+@[^{]+/[^{]+$`)
+	sentryDSN = regexp.MustCompile(`^(?i)https?://[0-9a-f]{32}(:.*)?@.+/[0-9]+/*$`)
+)
 
 // repeatedParameters returns those to which the address of a client gives different values. MySQL refuses them itself.
 func repeatedParameters(client *model.Client, place failure.Place) (warnings []*failure.SettingWithoutEffect) {

@@ -64,11 +64,12 @@ func (c *client) logIn(ctx context.Context) error {
 	return nil
 }
 
-// expired forgets the token if an answer refuses it, and reports whether it did.
+// expired forgets the token if an answer refuses it, and reports whether the answer says that the token is the reason.
+// Some servers refuse an ended token with 403, so the next retry has a new one.
 func (c *client) expired(answer *http.Response) bool {
-	refused := c.grant != nil && answer != nil && answer.StatusCode == http.StatusUnauthorized
-	if refused {
-		c.grant.token = nil
+	if c.grant == nil || answer == nil || answer.StatusCode != http.StatusUnauthorized && answer.StatusCode != http.StatusForbidden {
+		return false
 	}
-	return refused
+	c.grant.token = nil
+	return answer.StatusCode == http.StatusUnauthorized
 }

@@ -140,10 +140,16 @@ func issuer(t *testing.T, secret string) (settings []string, s *receiver) {
 }
 
 func TestATokenIsKeptUntilTheServerRefusesIt(t *testing.T) {
+	for _, status := range []int{http.StatusUnauthorized, http.StatusForbidden} {
+		revokesAToken(t, status)
+	}
+}
+
+func revokesAToken(t *testing.T, status int) {
 	var requests atomic.Int32
 	revoking := func(w http.ResponseWriter, r *http.Request, _ string) {
 		if token := r.Header.Get("Authorization"); requests.Add(1) > 2 && token == "Bearer 1" {
-			w.WriteHeader(http.StatusUnauthorized)
+			w.WriteHeader(status)
 		} else if r.Method == http.MethodGet {
 			_, _ = io.WriteString(w, token)
 		}

@@ -107,11 +107,13 @@ func (s *sentry) send(ctx context.Context, payload []byte) (err error) {
 		}
 		s.unsettled = slices.Clone(payload)
 	}
-	envelope := s.envelope
-	answer, err := s.call(ctx, &http.Request{
-		Method: http.MethodPost, URL: s.endpoint, Header: s.header, ContentLength: int64(len(envelope)),
-		GetBody: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(envelope)), nil },
-	})
+	answer, err := s.post(ctx, s.envelope)
+	if err == nil && answer.StatusCode == http.StatusBadRequest {
+		// A malformed DSN gets 400 too. The event is at fault only if an envelope without it passes.
+		if answer, err = s.post(ctx, []byte("{}\n")); err == nil && answer.StatusCode/100 == 2 {
+			return &connector.RecordError{Cause: &failure.RequestRefused{Status: statusText(http.StatusBadRequest)}}
+		}
+	}
 	if isTimeout(err) {
 		err = &failure.Unconfirmed{Waited: s.timeout}
 	}
@@ -125,11 +127,20 @@ func (s *sentry) send(ctx context.Context, payload []byte) (err error) {
 		return s.postponed(&failure.BrokerProtocol{Protocol: "the API of Sentry", Reason: "it answers with a web page, such as that of a login"}, 0)
 	case status/100 == 2:
 		return nil
-	case status == http.StatusBadRequest || status == http.StatusRequestEntityTooLarge:
+	case status == http.StatusBadRequest:
+		return s.postponed(&failure.BrokerRefusal{Request: "every event", Reason: "it answers 400, as it does to a malformed DSN"}, 0)
+	case status == http.StatusRequestEntityTooLarge:
 		return &connector.RecordError{Cause: &failure.RequestRefused{Status: statusText(status)}}
 	}
 	delay, err := unwanted(answer)
 	return s.postponed(err, max(delay, limit))
+}
+
+func (s *sentry) post(ctx context.Context, envelope []byte) (*http.Response, error) {
+	return s.call(ctx, &http.Request{
+		Method: http.MethodPost, URL: s.endpoint, Header: s.header, ContentLength: int64(len(envelope)),
+		GetBody: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(envelope)), nil },
+	})
 }
 
 func (s *sentry) postponed(cause error, delay time.Duration) error {

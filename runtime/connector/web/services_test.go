@@ -128,6 +128,17 @@ func TestAnEventKeepsItsIDOverRepetitionsOnly(t *testing.T) {
 	require.Contains(t, <-bodies, `{"event_id":"0a1b2c3d000040008000000000000001"}`)
 }
 
+func TestAnEventFailsWith400OnlyWhileOthersPass(t *testing.T) {
+	for refused, want := range map[string]string{"bad event": "-+", "{": "??"} {
+		s := receive(t, func(w http.ResponseWriter, _ *http.Request, body string) {
+			if strings.Contains(body, refused) {
+				w.WriteHeader(http.StatusBadRequest)
+			}
+		})
+		require.Equal(t, want, verdicts(reporter(t, s)(`{"message":"bad event"}`, "{}")))
+	}
+}
+
 func TestNoEventIsSentIntoARateLimit(t *testing.T) {
 	for _, c := range []struct {
 		status int

@@ -161,7 +161,11 @@ func (s *sink) exchange(ctx context.Context, bare *http.Request, messages []conn
 		}
 		return 0, s.unavailable(worded(err))
 	}
-	if !s.expired(answer) && !s.repeats(answer) {
+	repeats := s.repeats(answer)
+	if repeats || answer.StatusCode == http.StatusUnauthorized { // a 403 that fails its record must not cost a token
+		repeats = s.expired(answer) || repeats
+	}
+	if !repeats {
 		s.notices.Warn("redirect", "")
 		return answer.StatusCode, nil
 	}

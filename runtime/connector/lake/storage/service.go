@@ -116,7 +116,7 @@ func (s *Service) Call(ctx context.Context, method string, target *url.URL, head
 		err = fmt.Errorf("%s did not answer within %s", s.name, limit)
 	case errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF):
 		err = errors.New(s.name + " closed the connection")
-	case Refused(err, http.StatusUnauthorized) && s.forget != nil:
+	case (Refused(err, http.StatusUnauthorized) || Refused(err, http.StatusForbidden)) && s.forget != nil:
 		s.forget()
 	}
 	return answered, content, err
