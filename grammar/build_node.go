@@ -140,6 +140,10 @@ func (b *builder) tensor(path string, tree nspl.ITensorDeclarationContext) model
 		result.Element = model.TensorElementI64
 	case tree.STRING() != nil:
 		result.Element = model.TensorElementString
+	case tree.F64() != nil:
+		result.Element = model.TensorElementF64
+	case tree.BOOL() != nil:
+		result.Element = model.TensorElementBool
 	}
 	for i, axis := range tree.AllTensorDimension() {
 		b.mark(list(path, "dimensions", i), axis)

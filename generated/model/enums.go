@@ -1465,20 +1465,28 @@ const (
 	TensorElementI64
 	// Texts.
 	TensorElementString
+	// Floats of double precision.
+	TensorElementF64
+	// Truths.
+	TensorElementBool
 )
 
 // tensorElementTotal is the number of values of TensorElement.
-const tensorElementTotal = 3
+const tensorElementTotal = 5
 
 var tensorElementNames = [tensorElementTotal]string{
 	"F32",
 	"I64",
 	"STRING",
+	"F64",
+	"BOOL",
 }
 var tensorElementTexts = [tensorElementTotal]string{
 	"F32",
 	"I64",
 	"STRING",
+	"F64",
+	"BOOL",
 }
 
 // Valid tells whether v is a declared value.

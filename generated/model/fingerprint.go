@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "ab5e58dff1f9caac061757acfda16c59f282f19169d5918d747da4b18ff18610"
+const Fingerprint = "b4535d1004224b0141b6e34837abc691268bc86e021116922a8662a27911eda3"

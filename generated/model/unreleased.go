@@ -4,6 +4,49 @@ package model
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v TensorElement) Unreleased() string {
+	if v >= 3 {
+		return "TensorElement." + v.String()
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Tensor) Unreleased() string {
+	if name := v.Element.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *TensorInput) Unreleased() string {
+	if name := v.Tensor.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Inferencer) Unreleased() string {
+	for i := range v.Tensors {
+		if name := v.Tensors[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Outputs {
+		if name := v.Outputs[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *KafkaSource) Unreleased() string {
 	if len(v.Others) > 0 {
 		return "KafkaSource.Others"
@@ -43,6 +86,8 @@ func (v *Ingestor) Unreleased() string {
 func UnreleasedModel(v Model) string {
 	switch v := v.(type) {
 	case *Ingestor:
+		return v.Unreleased()
+	case *Inferencer:
 		return v.Unreleased()
 	}
 	return ""

@@ -2324,7 +2324,7 @@ func TensorToWire(e *canonical.Encoder, v *Tensor) {
 			TensorDimensionToWire(e, &v.Dimensions[i])
 		}
 	}
-	e.Enum("element", 0, uint8(v.Element), 3)
+	e.Enum("element", 0, uint8(v.Element), 5)
 }
 
 // TensorFromWire reads the wire form of the record.
@@ -2336,7 +2336,7 @@ func TensorFromWire(d *canonical.Decoder, v *Tensor) {
 			TensorDimensionFromWire(d, &v.Dimensions[i])
 		}
 	}
-	v.Element = TensorElement(d.Enum("element", 0, 3))
+	v.Element = TensorElement(d.Enum("element", 0, 5))
 }
 
 // TensorInputToWire fills the wire form of the record.

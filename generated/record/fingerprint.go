@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "2b41128272a7d962111a6e6070a1c8bcddd29cd0deaf0a79ddb3c1f2fc48a742"
+const Fingerprint = "046269fded06d42e49d66d66ccbea58c87e8a19164d2a338ebcc98b660b4f374"
 
 // Released is the Fingerprint of the last release.
 const Released = "3451c421ecd817d9a22cc3d45570888150a43c5dd6274cf78a908e297e0d1b78"

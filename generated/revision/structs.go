@@ -1146,7 +1146,7 @@ type Inference struct {
 type Tensor struct {
 	// Name: Name in the model file.
 	Name string
-	// Element: F32, I64 or STRING.
+	// Element: F32, F64, I64, BOOL or STRING.
 	Element datatype.Kind
 	// Lengths: The axes of one row; 0 for one whose length the value tells.
 	Lengths []uint32

@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "9cb09a3f30402b062c81d520bd286cc372fe1d0806defa282955bb527ac2bd6c"
+const Fingerprint = "a30b9ad4dd7b521cea1613e79adba8824a7b56a58851674a90d5ea513d0f4763"

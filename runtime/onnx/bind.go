@@ -104,6 +104,10 @@ func elementOf(declared *revision.Tensor) Element {
 		return I64
 	case datatype.KindString:
 		return String
+	case datatype.KindF64:
+		return F64
+	case datatype.KindBool:
+		return Bool
 	default:
 		return F32
 	}

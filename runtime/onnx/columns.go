@@ -216,6 +216,16 @@ func newSource(declared *revision.Tensor, column arrow.Array) source {
 	switch column := column.(type) {
 	case *array.Float32:
 		s.leaves = values[float32](column.Float32Values()[s.first:end])
+	case *array.Float64:
+		s.leaves = values[float64](column.Float64Values()[s.first:end])
+	case *array.Boolean:
+		truths := make(values[uint8], end-s.first)
+		for i := range truths {
+			if column.Value(s.first + i) {
+				truths[i] = 1
+			}
+		}
+		s.leaves = truths
 	case *array.Int64:
 		s.leaves = values[int64](column.Int64Values()[s.first:end])
 	case *array.String:
@@ -302,6 +312,10 @@ func (s *sink) add(t *tensor) {
 	switch list := t.storage.(type) {
 	case values[float32]:
 		s.leaves = append(s.leaves, arrow.GetBytes(list)...)
+	case values[float64]:
+		s.leaves = append(s.leaves, arrow.GetBytes(list)...)
+	case values[uint8]:
+		s.leaves = append(s.leaves, list...)
 	case values[int64]:
 		s.leaves = append(s.leaves, arrow.GetBytes(list)...)
 	case values[string]:
@@ -342,6 +356,12 @@ func (s *sink) data(kind arrow.DataType, level, count int) arrow.ArrayData {
 		children = append(children, s.data(kind.Elem(), level+1, int(arrow.GetData[int32](buffers[1].Bytes())[count])))
 	case *arrow.StringType:
 		buffers = append(buffers, bytes(s.ends), memory.NewBufferBytes(s.leaves))
+	case *arrow.BooleanType:
+		bits := make([]byte, (len(s.leaves)+7)/8)
+		for i, truth := range s.leaves {
+			bits[i/8] |= min(truth, 1) << (i % 8)
+		}
+		buffers = append(buffers, memory.NewBufferBytes(bits))
 	default:
 		buffers = append(buffers, memory.NewBufferBytes(s.leaves))
 	}

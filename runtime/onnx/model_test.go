@@ -69,9 +69,10 @@ func ints(name string, list ...int) []byte {
 }
 
 // modelOf has the input x and the output y, of F32 in any shape.
-func modelOf(parts ...[]byte) []byte {
-	floats := message(1, message(1, int(F32)))
-	ports := message(11, message(1, "x", 2, floats), 12, message(1, "y", 2, floats))
+func modelOf(parts ...[]byte) []byte { return typedModel(F32, F32, parts...) }
+
+func typedModel(x, y Element, parts ...[]byte) []byte {
+	ports := message(11, message(1, "x", 2, message(1, message(1, int(x)))), 12, message(1, "y", 2, message(1, message(1, int(y)))))
 	return message(8, message(2, 18), 8, message(1, "ai.onnx.ml", 2, 3), 7, slices.Concat(append(parts, ports)...))
 }
 
@@ -184,6 +185,27 @@ func TestRowsBecomeTensorsAndReturn(t *testing.T) {
 			}
 			require.Equal(t, c.failed, failed)
 		})
+	}
+}
+
+func TestDoublesAndTruthsPassTheEdge(t *testing.T) {
+	for _, c := range []struct {
+		x, y       datatype.Kind
+		nodes      []byte
+		rows, want string
+	}{
+		{datatype.KindF64, datatype.KindF64, nodeOf("y Add x x"), `[9,0.1,1e300]`, `[0.2,2e300]`},
+		{datatype.KindF64, datatype.KindBool, slices.Concat(nodeOf("t Mul x x"), nodeOf("y Greater t x")), `[9,0.5,2]`, `[false,true]`},
+		{datatype.KindBool, datatype.KindBool, nodeOf("y Not x"), `[false,true,false]`, `[false,true]`},
+	} {
+		plan := planOf(declare("x", batchAxis), declare("y", batchAxis))
+		plan.Inputs[0].Element, plan.Outputs[0].Element = c.x, c.y
+		model := bound(t, typedModel(elementOf(&plan.Inputs[0]), elementOf(&plan.Outputs[0]), c.nodes), plan)
+		result, err := model.NewSession(new(budget.Work)).Run([]arrow.Array{columnOf(t, plan.Inputs[0], c.rows)}, [][]int32{{0, 1}})
+		require.NoError(t, err)
+		got, err := json.Marshal(result.Columns[0])
+		require.NoError(t, err)
+		require.JSONEq(t, c.want, string(got))
 	}
 }
 

@@ -97,7 +97,7 @@ enums:
     values: [{name: FIXED, doc: Written.}, {name: DYNAMIC, doc: By the value.}, {name: BATCH, doc: By the number of rows.}]
   - name: TensorElement
     doc: The type of the values of a tensor.
-    values: [{name: F32, doc: Floats.}, {name: I64, doc: Integers.}, {name: STRING, doc: Texts.}]
+    values: [{name: F32, doc: Floats.}, {name: I64, doc: Integers.}, {name: STRING, doc: Texts.}, {name: F64, doc: Floats of double precision.}, {name: BOOL, doc: Truths.}]
   - name: IcebergStorage
     doc: Where an Iceberg table keeps its files.
     values: [{name: S3, doc: Amazon S3.}, {name: GCS, doc: Google Cloud Storage.}, {name: AZURE_BLOB, doc: Azure Blob Storage.}]

@@ -81,7 +81,7 @@ createInferencer
     ;
 tensorInput : tensorDeclaration '=' expr ;
 tensorDeclaration
-    : QUOTED DENSE TENSOR '<' ( F32 | I64 | STRING ) '>' '[' ( tensorDimension ( ',' tensorDimension )* )? ']'
+    : QUOTED DENSE TENSOR '<' ( F32 | F64 | I64 | BOOL | STRING ) '>' '[' ( tensorDimension ( ',' tensorDimension )* )? ']'
     ;
 tensorDimension : dimension | DYNAMIC | BATCH ;
 

@@ -408,7 +408,7 @@ structs:
     doc: An input or output of a model.
     fields:
       - {name: Name, type: string, doc: Name in the model file.}
-      - {name: Element, type: datatype.Kind, doc: "F32, I64 or STRING."}
+      - {name: Element, type: datatype.Kind, doc: "F32, F64, I64, BOOL or STRING."}
       - {name: Lengths, type: "[]u32", doc: The axes of one row; 0 for one whose length the value tells.}
       - {name: Batch, type: "?u32", doc: Where the axis of the rows stands among them; absent if the model takes one row.}
   - name: Reingest

@@ -123,7 +123,7 @@ func declare(port onnx.Port, batched bool) (model.Tensor, error) {
 	field, _, _ := grammar.ParseExpr(contract.TensorField(port.Name))
 	switch _, named := field.(*model.FieldReference); {
 	case !known:
-		reason = "has elements of type " + port.Element.String() + ", and not F32, I64 or STRING"
+		reason = "has elements of type " + port.Element.String() + ", and not F32, F64, I64, BOOL or STRING"
 	case port.Shape == nil:
 		reason = "has no declared shape"
 	case !named:

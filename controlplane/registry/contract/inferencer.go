@@ -146,5 +146,8 @@ func tensorType(tensor *model.Tensor) datatype.Type {
 
 // ElementKind returns the type of the values of a tensor.
 func ElementKind(element model.TensorElement) datatype.Kind {
-	return [...]datatype.Kind{model.TensorElementF32: datatype.KindF32, model.TensorElementI64: datatype.KindI64, model.TensorElementString: datatype.KindString}[element]
+	return [...]datatype.Kind{
+		model.TensorElementF32: datatype.KindF32, model.TensorElementF64: datatype.KindF64, model.TensorElementI64: datatype.KindI64,
+		model.TensorElementBool: datatype.KindBool, model.TensorElementString: datatype.KindString,
+	}[element]
 }

@@ -1812,7 +1812,7 @@ func DrawTensor(t *rapid.T, depth int) *model.Tensor {
 		Dimensions: canonicaltest.List(t, "Dimensions", 0, max(0, min(3, depth)), func() model.TensorDimension {
 			return *DrawTensorDimension(t, depth-1)
 		}),
-		Element: model.TensorElement(rapid.Uint8Range(0, 2).Draw(t, "Element")),
+		Element: model.TensorElement(rapid.Uint8Range(0, 4).Draw(t, "Element")),
 	}
 }
 

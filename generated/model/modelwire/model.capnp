@@ -360,6 +360,10 @@ enum TensorElement {
   # Integers.
   string @2;
   # Texts.
+  f64 @3;
+  # Floats of double precision.
+  bool @4;
+  # Truths.
 }
 
 enum IcebergStorage {

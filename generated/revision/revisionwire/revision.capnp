@@ -1526,7 +1526,7 @@ struct Tensor {
   name @0 :Text;
   # Name in the model file.
   element @1 :Datatype.Kind;
-  # F32, I64 or STRING.
+  # F32, F64, I64, BOOL or STRING.
   lengths @2 :List(UInt32);
   # The axes of one row; 0 for one whose length the value tells.
   batchPresent @3 :Bool;
