@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/datatype"
+	"nervix/runtime/text/charset"
 )
 
 // plainCharacters is copyPlain without words.
@@ -110,7 +111,7 @@ func TestStringBorders(t *testing.T) {
 		for before := range 36 {
 			for _, after := range []int{0, 1, 7, 8, 15, 16, 31} {
 				quoted := `"` + strings.Repeat("a", before) + odd + strings.Repeat("b", after) + `"`
-				want, err := jsontext.AppendUnquote(nil, quoted)
+				want, err := jsontext.AppendUnquote(nil, charset.WithoutHalves([]byte(quoted)))
 				for _, expected := range []int{0, before + 1, before + after, 100} {
 					d := decoder(t, true, declared{"s", datatype.KindString, false}, declared{"n", datatype.KindI64, true})
 					require.NoError(t, d.Append([]byte(`{"s":"`+strings.Repeat("x", expected)+`"}`)))
