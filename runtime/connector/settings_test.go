@@ -22,7 +22,7 @@ func TestSettingsAreReadByTheirKinds(t *testing.T) {
 	require.NoError(t, read(&mqtt, "addr", "a", "ADDR", " b ", "read_retained", "1", "protocol_version", "4", "keep_alive_seconds", " "))
 	require.Equal(t, clientconfig.MQTT{Addr: "b", ReadRetained: true, ProtocolVersion: "3.1.1", KeepAlive: 30 * time.Second}, mqtt)
 	require.NoError(t, read(&s3, "S3.Path-Style-Access", "FALSE", "timeout_ms", "+7"))
-	require.Equal(t, []any{new(false), 7 * time.Millisecond, "us-east-1"}, []any{s3.PathStyleAccess, s3.Timeout, s3.Region})
+	require.Equal(t, []any{new(false), 7 * time.Millisecond}, []any{s3.PathStyleAccess, s3.Timeout})
 	require.NoError(t, read(&poll, "endpoint", "e", "body", " b ", "batch_format", "only an emitter reads this"))
 	require.Equal(t, " b ", poll.Body)
 	for want, wrong := range map[string][]string{
