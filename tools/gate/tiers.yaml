@@ -149,7 +149,7 @@
   lane: waiting
 - target: mongodb
   tier: full
-  when: [runtime/connector/mongodb]
+  when: [runtime/connector/mongodb, runtime/connector/table]
   lane: waiting
   tests:
     - packages: [./runtime/connector/mongodb, ./runtime/connector/connectortest, ./tools/test/scenario]

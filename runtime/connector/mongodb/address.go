@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/tls"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -25,6 +26,9 @@ var parameters = []string{
 }
 
 var mechanisms = []string{"SCRAM-SHA-256", "SCRAM-SHA-1", "MONGODB-X509", "PLAIN"}
+
+// appName finds the one parameter that may hold a bare @, as Cosmos DB prints it.
+var appName = regexp.MustCompile(`(?i)[?&]appName=[^&]*`)
 
 // address holds the checked settings of one client.
 type address struct {
@@ -49,7 +53,8 @@ func read(client *revision.Client) (a address, err error) {
 	if err != nil {
 		return a, err
 	}
-	a = address{uri: c.Addr, database: c.Database, timeout: cmp.Or(c.Timeout, table.DefaultTimeout)}
+	uri := appName.ReplaceAllStringFunc(c.Addr, strings.NewReplacer("@", "%40").Replace)
+	a = address{uri: uri, database: c.Database, timeout: cmp.Or(c.Timeout, table.DefaultTimeout)}
 	if len(a.database) > 63 || strings.ContainsAny(a.database, "/\\. \"$\x00") {
 		return a, settings.Invalid("database", `must have at most 63 bytes, and no blank, /, \, ., " or $`)
 	}

@@ -13,7 +13,6 @@ import (
 	"go.mongodb.org/mongo-driver/v2/mongo/readpref"
 	"go.mongodb.org/mongo-driver/v2/x/bsonx/bsoncore"
 
-	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 )
@@ -21,13 +20,19 @@ import (
 // glance bounds the wait for a primary, so that DESCRIBE soon tells why there is none. The driver goes on looking.
 const glance = 2 * time.Second
 
-// collection is the connection to one.
+// collection implements table.Collection.
 type collection struct {
 	address
-	plan    *revision.MongoDBSink
-	name    string // shows in the server's log
-	notices *connector.Notices
+	plan         *revision.MongoDBSink
+	statements   *statements
+	writeConcern bsoncore.Document
+	name         string // shows in the server's log
+	notices      *connector.Notices
+
 	client  *mongo.Client // nil before the first use
+	command []byte
+	// retryables numbers the retryable writes. The numbers must rise within each session of the client.
+	retryables int64
 	// indexed tells that the indexes were looked at since the collection was last missing, and found good.
 	indexed bool
 }
@@ -58,26 +63,30 @@ func (c *collection) connect() (err error) {
 	return nil
 }
 
-// prepare connects and looks the collection up, because a write would create it.
-func (c *collection) prepare(ctx context.Context) error {
-	if c.client == nil {
-		if err := c.connect(); err != nil {
-			return err
+// Prepare looks the collection up, because a write would create it.
+func (c *collection) Prepare(ctx context.Context) (batches bool, _ error) {
+	for _, field := range c.statements.fields {
+		if unfit(field.Name) {
+			return false, errors.New("the name '" + field.Name + "' of VALUES " + unfitName)
 		}
 	}
-	return c.bounded(ctx, func(ctx context.Context, database *mongo.Database) error {
-		found, err := database.ListCollectionNames(ctx, bson.D{{Key: "name", Value: c.plan.Collection}}, options.ListCollections().SetAuthorizedCollections(true))
-		switch {
-		case err != nil:
-			return err
-		case len(found) == 0:
-			c.indexed = false
-			return errors.New("collection '" + c.plan.Collection + "' does not exist in database '" + c.database + "', or the user has no right to it")
-		case c.plan.Conflict != nil && !c.indexed:
-			c.checkIndexes(ctx, database)
+	if c.client == nil {
+		if err := c.connect(); err != nil {
+			return false, err
 		}
-		return nil
-	})
+	}
+	database := c.client.Database(c.database)
+	found, err := database.ListCollectionNames(ctx, bson.D{{Key: "name", Value: c.plan.Collection}}, options.ListCollections().SetAuthorizedCollections(true))
+	switch {
+	case err != nil:
+		return false, c.explain(err)
+	case len(found) == 0:
+		c.indexed = false
+		return false, errors.New("collection '" + c.plan.Collection + "' does not exist in database '" + c.database + "', or the user has no right to it")
+	case c.plan.Conflict != nil && !c.indexed:
+		c.checkIndexes(ctx, database)
+	}
+	return true, nil
 }
 
 // checkIndexes warns of a key that no unique index guards. A user who may not list the indexes learns nothing.
@@ -94,24 +103,15 @@ func (c *collection) checkIndexes(ctx context.Context, database *mongo.Database)
 	c.notices.Warn("keys", warning)
 }
 
-// run sends an ordered command with a count of entries. It returns how many the server has taken, and how many of those
+// run sends the command, which has a count of entries. It returns how many the server has taken, and how many upserts
 // have made or changed a document. An *objection concerns the next entry. After any other error nobody knows what is stored.
-func (c *collection) run(ctx context.Context, command []byte, count int) (taken, changed int, err error) {
-	var answer bson.Raw
-	err = c.bounded(ctx, func(ctx context.Context, database *mongo.Database) (err error) {
-		answer, err = database.RunCommand(ctx, bson.Raw(command)).Raw()
-		if failed, is := errors.AsType[mongo.WriteException](err); is && failed.WriteConcernError == nil && len(failed.WriteErrors) > 0 {
-			first := &failed.WriteErrors[0]
-			answer, count = failed.Raw, min(max(first.Index, 0), count-1)
-			return objectionOf(first)
-		}
-		return err
-	})
-	if _, objects := errors.AsType[*objection](err); err != nil && !objects {
-		return 0, 0, err
-	}
-	if c.plan.Conflict == nil {
-		return count, count, err
+func (c *collection) run(ctx context.Context, count int) (taken, changed int, err error) {
+	answer, err := c.client.Database(c.database).RunCommand(ctx, bson.Raw(c.command)).Raw()
+	if failed, is := errors.AsType[mongo.WriteException](err); is && failed.WriteConcernError == nil && len(failed.WriteErrors) > 0 {
+		first := &failed.WriteErrors[0]
+		answer, count, err = failed.Raw, min(max(first.Index, 0), count-1), objectionOf(first)
+	} else if err != nil {
+		return 0, 0, c.explain(err)
 	}
 	upserted, _ := answer.Lookup("upserted").ArrayOK()
 	ids, _ := upserted.Values() // none without the list
@@ -119,17 +119,7 @@ func (c *collection) run(ctx context.Context, command []byte, count int) (taken,
 	return count, len(ids) + int(modified), err
 }
 
-func (c *collection) bounded(ctx context.Context, call func(context.Context, *mongo.Database) error) error {
-	ctx, cancel := context.WithTimeout(ctx, c.timeout)
-	defer cancel()
-	err := call(ctx, c.client.Database(c.database))
-	if failed, is := errors.AsType[mongo.CommandError](err); is && failed.Code == 0 && mongo.IsTimeout(err) {
-		return &failure.Unconfirmed{Waited: c.timeout}
-	}
-	return explain(err)
-}
-
-func (c *collection) disconnect(ctx context.Context) {
+func (c *collection) Disconnect(ctx context.Context) {
 	if c.client != nil {
 		ctx, cancel := context.WithTimeout(ctx, glance)
 		defer cancel()

@@ -36,8 +36,9 @@ func open(t *testing.T, server *tabletest.Database, address string, target table
 
 func TestAddressesThatAreRefused(t *testing.T) {
 	for address, want := range map[string]string{
-		"mongodb+srv://u:private@a.b.example/?retryWrites=true&w=majority&appName=a": "",
-		"mongodb://a:1,b:2/?replicaSet=rs&authMechanism=MONGODB-X509&tls=true":       "",
+		"mongodb+srv://u:private@a.b.example/?retryWrites=true&w=majority&appName=a":    "",
+		"mongodb://a:1,b:2/?replicaSet=rs&authMechanism=MONGODB-X509&tls=true":          "",
+		"mongodb://a:private==@a.example:10255/?ssl=true&retrywrites=false&appName=@a@": "",
 		"mongodb://h/?w=0":                                "confirms nothing",
 		"mongodb://h/?tlsCAFile=/private":                 "has a parameter other than",
 		"mongodb://h/?tls%43AFile=/private":               "has a parameter other than",
@@ -64,8 +65,10 @@ func TestRowsAreWrittenWithoutAllocation(t *testing.T) {
 	target := tabletest.Target{Table: "t", Conflict: &revision.Conflict{Columns: []string{"k"}, Update: true}, Columns: append(pair, column("j", datatype.KindJson))}
 	opened := open(t, &tabletest.Database{}, "mongodb://127.0.0.1:1", target)
 	rows := opened.Rows(`["a","b"]`, `[1,2]`, `["{\"a\":[1,2.5,\"x\"]}","true"]`)
+	plan := &revision.MongoDBSink{Conflict: target.Conflict}
+	c := &collection{plan: plan, statements: newStatements(plan, target.Columns)}
 	require.Zero(t, testing.AllocsPerRun(10, func() {
-		if count, _ := opened.Sink.(*sink).fill(rows); count != len(rows) {
+		if count, _ := c.fill(rows); count != len(rows) {
 			t.Fail()
 		}
 	}))
@@ -194,7 +197,7 @@ func TestAgainstMongoDB(t *testing.T) {
 		sink := sinkOf(t, name, nil, pair[0], column("language", datatype.KindString))
 		const blamed = "the server refuses its values and takes others (code 17262)"
 		require.ErrorContains(t, sink.Trouble(`["a","b"]`, `["none such","none such"]`), "code 17262")
-		require.Equal(t, []string{blamed, ""}, sink.Reasons(`["a","b"]`, `["none such","english"]`))
+		require.Equal(t, []string{blamed, blamed, ""}, sink.Reasons(`["a","a","b"]`, `["none such","none such","english"]`))
 		require.Equal(t, []string{blamed}, sink.Reasons(`["c"]`, `["none such"]`))
 		require.Equal(t, []string{`{"k":"b","language":"english"}`}, s.Documents(t, name))
 	})
@@ -213,12 +216,21 @@ func TestAgainstMongoDB(t *testing.T) {
 	})
 	t.Run("a deletion that serves as a witness deletes nothing", func(t *testing.T) {
 		name := s.Collection(t, "k")
-		opened := sinkOf(t, name, &revision.Conflict{Columns: []string{"k"}, Update: true, Deletes: true}, pair[0], pair[1], column("OR DELETE", datatype.KindBool))
-		opened.Store(`["a"]`, `[1]`, `[true]`)
+		plan := &revision.MongoDBSink{Collection: name, Conflict: &revision.Conflict{Columns: []string{"k"}, Update: true, Deletes: true}}
+		columns := append(pair, column("OR DELETE", datatype.KindBool))
+		c := &collection{plan: plan, statements: newStatements(plan, columns), writeConcern: bsoncore.NewDocumentBuilder().Build(), client: s.Client}
+		c.database = tabletest.Name
 		s.Run(t, `{"insert": "`+name+`", "documents": [{"k": "a"}]}`)
-		_, err := opened.Sink.(*sink).blame(t.Context(), opened.Rows(`["b"]`, `[1]`, `[true]`), make([]error, 1), &objection{code: 4711})
-		require.NoError(t, err)
+		require.NoError(t, c.Repeat(t.Context(), &sinkOf(t, name, plan.Conflict, columns...).Rows(`["a"]`, `[1]`, `[true]`)[0]))
 		require.Equal(t, []string{`{"k":"a"}`}, s.Documents(t, name))
+	})
+	t.Run("a row may change its shard key", func(t *testing.T) {
+		s := mongodbtest.StartSharded(t)
+		name := s.Collection(t)
+		s.Admin(t, `{"shardCollection": "shop.`+name+`", "key": {"v": 1}}`)
+		conflict := &revision.Conflict{Columns: []string{"k"}, Update: true}
+		open(t, s.Database, "mongodb://"+s.Address, tabletest.Target{Table: name, Conflict: conflict, Columns: pair}).Store(`["a","b","a","b","c"]`, `[1,2,3,4,5]`)
+		require.ElementsMatch(t, []string{`{"k":"a","v":3}`, `{"k":"b","v":4}`, `{"k":"c","v":5}`}, s.Documents(t, name))
 	})
 	t.Run("rows that IF NEWER skips are counted", func(t *testing.T) {
 		sink := sinkOf(t, s.Collection(t, "k"), &revision.Conflict{Columns: []string{"k"}, Update: true, Newer: "v"}, pair...)

@@ -8,9 +8,12 @@ import (
 
 	"go.mongodb.org/mongo-driver/v2/bson"
 	"go.mongodb.org/mongo-driver/v2/mongo"
+
+	"nervix/generated/failure"
+	"nervix/runtime/connector/table"
 )
 
-const duplicateKey = 11000
+const illegalOperation, duplicateKey = 20, 11000
 
 // reasons has the codes that concern one document.
 var reasons = map[int]string{
@@ -22,9 +25,9 @@ var reasons = map[int]string{
 	17280: "a key is too large for its index", 17419: "the document would exceed 16 MiB", 17420: "the document would exceed 16 MiB",
 }
 
-// passing are codes that stand beside a document and concern the server: its network, role, locks, rights, room and load.
+// passing are codes that stand beside a document and can only concern the server: its network, role, locks, rights, room and load.
 var passing = []int{
-	6, 7, 13, 20, 24, 26, 46, 50, 63, 64, 70, 72, 82, 83, 89, 91, 112, 117, 133, 134, 146, 150, 166, 175, 189, 202, 249, 262, 279, 292, 365, 462,
+	6, 7, 13, 24, 26, 46, 50, 63, 64, 70, 82, 83, 89, 91, 112, 117, 133, 134, 150, 166, 175, 189, 202, 249, 262, 279, 292, 365, 462,
 	8000, 9001, 10107, 11600, 11601, 11602, 12501, 13388, 13435, 13436, 14031, 16500,
 }
 
@@ -57,19 +60,27 @@ func (o *objection) Error() string {
 	return fmt.Sprintf("the server answers a write with code %d", o.code)
 }
 
-func (o *objection) passes() bool { return slices.Contains(passing, o.code) }
-
-func (o *objection) reason(text string) string {
+// verdict returns the refusal of the row, trouble, or an unexplained answer.
+func (o *objection) verdict(collection string) error {
+	facts := fmt.Sprint("code ", o.code)
 	if o.index != "" {
-		return fmt.Sprintf("%s (code %d, index on %s)", text, o.code, o.index)
+		facts += ", index on " + o.index
 	}
-	return fmt.Sprintf("%s (code %d)", text, o.code)
+	switch reason, known := reasons[o.code]; {
+	case known:
+		return table.Refused(collection, reason+" ("+facts+")")
+	case slices.Contains(passing, o.code):
+		return o
+	}
+	return &table.Unexplained{Code: facts, Cause: o}
 }
 
 // explain takes the server's own text out of an error.
-func explain(err error) error {
+func (c *collection) explain(err error) error {
 	if answer, is := errors.AsType[mongo.CommandError](err); is && answer.Code != 0 {
 		return fmt.Errorf("the server answers with code %d %s", answer.Code, answer.Name)
+	} else if is && mongo.IsTimeout(err) {
+		return &failure.Unconfirmed{Waited: c.timeout}
 	}
 	if answer, is := errors.AsType[mongo.WriteException](err); is && answer.WriteConcernError != nil {
 		return fmt.Errorf("the write concern is not met: code %d %s", answer.WriteConcernError.Code, answer.WriteConcernError.Name)

@@ -42,25 +42,99 @@ type row struct {
 	plain bool
 }
 
-// blame finds out by experiment whether the first of some rows is at fault for an answer. It is if the server takes a
-// different row and gives this one the same answer, in turns. Every experiment is rolled back, so the order stays.
-// blame returns the refusal of the row, or else the answer, after which the rows wait.
-func (s *sink) blame(ctx context.Context, columns []arrow.Array, rows []int32, answer *Unexplained) error {
-	if !s.transactional {
-		return answer
+// keepExample copies the example out of the memory of a Publish. In place of a large one, the one from before stays.
+func (s *sink) keepExample(before *connector.Message) {
+	switch last := s.example; {
+	case last == before:
+	case last.Row.Size > largestExample:
+		s.example = before
+	default:
+		s.example = &connector.Message{Identity: last.Identity, Row: &connector.Row{Columns: valuesOf(last)}}
 	}
-	witness, found := s.witness(ctx, columns, rows)
-	if !found {
-		return answer
+}
+
+func valuesOf(message *connector.Message) []arrow.Array {
+	return columnar.TakeAll(message.Row.Columns, []int32{message.Row.Index})
+}
+
+// judge settles the first row, which the server has refused, unless it stays open whose fault that is.
+func (s *sink) judge(ctx context.Context, messages []connector.Message, outcomes []error, refusal error) (settled int, err error) {
+	messages = messages[:min(len(messages), 1+neighbours)]
+	switch answer, unexplained := errors.AsType[*Unexplained](refusal); {
+	case !unexplained:
+	case s.collection == nil:
+		refusal = s.blameInDatabase(ctx, messages, answer)
+	case s.example == nil || s.deletes(s.example) != s.deletes(&messages[0]):
+		return s.storeWitness(ctx, messages[:s.alike(messages)], outcomes, answer)
+	default:
+		refusal = s.blameInCollection(ctx, messages[:1], answer)
 	}
-	suspect := row{columns, rows[0], witness.plain}
+	if refusal != nil && !connector.IsRecordError(refusal) {
+		return 0, refusal
+	}
+	outcomes[0] = refusal
+	return 1, nil
+}
+
+// blame finds out by experiment whether a row is at fault for an answer. It is if the server takes a different row and
+// gives this one the same answer, in turns. blame returns the refusal of the row, or else the answer, after which the rows wait.
+func (s *sink) blame(answer *Unexplained, suspect, witness func() error) error {
 	for range rounds {
-		again, is := errors.AsType[*Unexplained](s.try(ctx, suspect))
-		if !is || again.Code != answer.Code || s.try(ctx, witness) != nil {
+		again, is := errors.AsType[*Unexplained](suspect())
+		if !is || again.Code != answer.Code || witness() != nil {
 			return answer
 		}
 	}
 	return Refused(s.table, "the server refuses its values and takes others ("+answer.Code+")")
+}
+
+// blameInCollection has the example as its witness. The suspect is really written, so the result is nil if it passes.
+func (s *sink) blameInCollection(ctx context.Context, suspect []connector.Message, answer *Unexplained) error {
+	var taken int
+	verdict := s.blame(answer, func() (err error) {
+		taken, err = s.send(ctx, suspect)
+		return err
+	}, func() error {
+		return s.bounded(ctx, func(ctx context.Context) error { return s.collection.Repeat(ctx, s.example) })
+	})
+	if taken > 0 {
+		return nil
+	}
+	return verdict
+}
+
+// storeWitness makes an example of the first later row that a collection takes, and then settles the rows before it.
+func (s *sink) storeWitness(ctx context.Context, messages []connector.Message, outcomes []error, answer *Unexplained) (settled int, _ error) {
+	for at := 1; at < len(messages); at++ {
+		if _, err := s.send(ctx, messages[at:at+1]); isAnswer(err) {
+			continue
+		} else if err != nil {
+			break
+		}
+		for i := range at {
+			// If one of them passes after all, the witness must be written again behind it.
+			if count, err := s.write(ctx, messages[i:], outcomes[i:], 1); err != nil || outcomes[i] == nil {
+				return i + count, err
+			}
+		}
+		outcomes[at] = nil
+		return at + 1, nil
+	}
+	return 0, answer
+}
+
+// blameInDatabase rolls every experiment back, so the order stays.
+func (s *sink) blameInDatabase(ctx context.Context, messages []connector.Message, answer *Unexplained) error {
+	if !s.batches { // there are no transactions
+		return answer
+	}
+	first := messages[0].Row
+	witness, found := s.witness(ctx, first.Columns, s.indexes(messages))
+	if !found {
+		return answer
+	}
+	suspect := row{first.Columns, first.Index, witness.plain}
+	return s.blame(answer, func() error { return s.try(ctx, suspect) }, func() error { return s.try(ctx, witness) })
 }
 
 // witness looks for a row that the server takes: one of those that follow, or the first with one other value. That
@@ -78,7 +152,7 @@ func (s *sink) witness(ctx context.Context, columns []arrow.Array, rows []int32)
 	}
 	var sameKey, otherKey []row
 	own := columnar.TakeAll(columns, rows[:1])
-	for _, later := range rows[1:min(len(rows), 1+neighbours)] {
+	for _, later := range rows[1:] {
 		otherKey = append(otherKey, row{columns, later, true})
 		values := columnar.TakeAll(columns, []int32{later})
 		for _, i := range keys {
@@ -93,8 +167,10 @@ func (s *sink) witness(ctx context.Context, columns []arrow.Array, rows []int32)
 			sameKey = append(sameKey, row{columns: values})
 		}
 	}
-	for i := range s.example {
-		with(i, s.example[i])
+	if s.example != nil {
+		for i, value := range valuesOf(s.example) {
+			with(i, value)
+		}
 	}
 	for i := range own {
 		with(i, columnar.Nulls(own[i].DataType(), 1))

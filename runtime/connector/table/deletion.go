@@ -5,6 +5,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 
 	"nervix/generated/revision"
+	"nervix/runtime/connector"
 )
 
 // Stored returns the columns of VALUES, without the condition of OR DELETE that may follow them.
@@ -24,13 +25,17 @@ func Deletes(conflict *revision.Conflict, columns []arrow.Array, row int32) bool
 	return condition.IsValid(int(row)) && condition.Value(int(row))
 }
 
+func (s *sink) deletes(message *connector.Message) bool {
+	return Deletes(s.conflict, message.Row.Columns, message.Row.Index)
+}
+
 // alike returns how many of the first rows all delete, or all store.
-func alike(conflict *revision.Conflict, columns []arrow.Array, rows []int32) int {
-	if conflict == nil || !conflict.Deletes {
-		return len(rows)
+func (s *sink) alike(messages []connector.Message) int {
+	if s.conflict == nil || !s.conflict.Deletes {
+		return len(messages)
 	}
-	count, deletes := 1, Deletes(conflict, columns, rows[0])
-	for count < len(rows) && Deletes(conflict, columns, rows[count]) == deletes {
+	count, deletes := 1, s.deletes(&messages[0])
+	for count < len(messages) && s.deletes(&messages[count]) == deletes {
 		count++
 	}
 	return count

@@ -17,8 +17,8 @@ const (
 	skipsSubject = "skips"
 )
 
-// Skips follows the rows that a table has taken and not stored.
-type Skips struct {
+// skips follows the rows that a table has taken and not stored.
+type skips struct {
 	notices       *connector.Notices
 	table         string
 	total, inARow int
@@ -27,19 +27,14 @@ type Skips struct {
 	warned  chan struct{}
 }
 
-// NewSkips returns those of a sink that has written nothing.
-func NewSkips(notices *connector.Notices, table string) Skips {
-	return Skips{notices: notices, table: table}
-}
-
-// Note takes the result of an Insert.
-func (s *Skips) Note(rows, stored int) {
+// note takes the result of a write.
+func (s *skips) note(rows, stored int) {
 	if stored < rows {
 		s.total += rows - stored
 		s.notices.Show("skipped rows", strconv.Itoa(s.total))
 	}
 	if stored > 0 {
-		s.End()
+		s.end()
 	} else if s.inARow += rows; s.inARow >= skipsInARow && s.warning == nil {
 		warned := make(chan struct{})
 		s.warned, s.warning = warned, time.AfterFunc(skipsFor, func() {
@@ -50,8 +45,8 @@ func (s *Skips) Note(rows, stored int) {
 	}
 }
 
-// End notes that a row was stored, or that the sink closes.
-func (s *Skips) End() {
+// end notes that a row was stored, or that the sink closes.
+func (s *skips) end() {
 	if s.warning != nil && !s.warning.Stop() {
 		<-s.warned
 		s.notices.Warn(skipsSubject, "")

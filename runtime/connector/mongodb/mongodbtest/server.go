@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/url"
 	"os"
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -20,7 +21,7 @@ import (
 // Server is a running server with the user and the database of package tabletest. It has no Query.
 type Server struct {
 	*tabletest.Database
-	client *mongo.Client
+	Client *mongo.Client
 }
 
 // Need skips a test if no server can be had.
@@ -33,13 +34,9 @@ func Need(t testing.TB) (program string) {
 
 // Start runs a server until the test ends. It presents the certificate of a directory with ca.crt, tls.crt and tls.key.
 func Start(t testing.TB, certificates string) *Server {
-	program, home := Need(t), t.TempDir()
-	address, port := servertest.Address(t)
+	home := t.TempDir()
 	require.NoError(t, os.WriteFile(home+"/members", []byte("thekeyofthemembers"), 0o600))
-	command := []string{
-		program, "--dbpath", home, "--bind_ip", "127.0.0.1", "--port", port, "--nounixsocket", "--replSet", "rs0", "--keyFile", home + "/members",
-		"--wiredTigerCacheSizeGB", "0.25", "--setParameter", "enableTestCommands=1", "--setParameter", "diagnosticDataCollectionEnabled=false",
-	}
+	command := []string{"--keyFile", home + "/members"}
 	if certificates != "" {
 		chain, err := os.ReadFile(certificates + "/tls.crt")
 		require.NoError(t, err)
@@ -48,19 +45,39 @@ func Start(t testing.TB, certificates string) *Server {
 		require.NoError(t, os.WriteFile(home+"/tls.pem", slices.Concat(chain, key), 0o600))
 		command = append(command, "--tlsMode", "allowTLS", "--tlsCertificateKeyFile", home+"/tls.pem", "--tlsCAFile", certificates+"/ca.crt")
 	}
+	s := startReplicaSet(t, command...)
+	s.Admin(t, `{"createUser": "`+tabletest.User+`", "pwd": "`+tabletest.Password+`", "roles": ["root"]}`)
+	s.Client = connect(t, s.URL(s.Address))
+	return s
+}
+
+// StartSharded runs a mongos without logins, whose config server is also its only shard.
+func StartSharded(t testing.TB) *Server {
+	s := start(t, filepath.Join(filepath.Dir(Need(t)), "mongos"), "--configdb", "rs0/"+startReplicaSet(t, "--configsvr").Address)
+	s.Admin(t, `{"transitionFromDedicatedConfigServer": 1}`)
+	return s
+}
+
+func start(t testing.TB, command ...string) *Server {
+	address, port := servertest.Address(t)
+	command = append(command, "--bind_ip", "127.0.0.1", "--port", port, "--nounixsocket",
+		"--setParameter", "enableTestCommands=1", "--setParameter", "diagnosticDataCollectionEnabled=false")
 	s := &Server{Database: &tabletest.Database{Server: servertest.New(t, address, command...), Scheme: "mongodb", Address: address}}
 	s.Crash = s.Kill
 	s.Start()
-	s.client = connect(t, "mongodb://"+address+"/?directConnection=true")
-	s.Admin(t, `{"replSetInitiate": {"_id": "rs0", "members": [{"_id": 0, "host": "`+address+`"}]}}`)
-	anonymous := s.client.Database("admin")
+	s.Client = connect(t, "mongodb://"+address+"/?directConnection=true")
+	return s
+}
+
+func startReplicaSet(t testing.TB, flags ...string) *Server {
+	s := start(t, append([]string{Need(t), "--dbpath", t.TempDir(), "--replSet", "rs0", "--wiredTigerCacheSizeGB", "0.25"}, flags...)...)
+	s.Admin(t, `{"replSetInitiate": {"_id": "rs0", "members": [{"_id": 0, "host": "`+s.Address+`"}]}}`)
+	anonymous := s.Client.Database("admin")
 	s.Ready = func() bool {
 		answer, err := anonymous.RunCommand(context.Background(), bson.D{{Key: "hello", Value: 1}}).Raw()
 		return err == nil && answer.Lookup("isWritablePrimary").Boolean()
 	}
 	require.Eventually(t, s.Ready, time.Minute, 20*time.Millisecond)
-	s.Admin(t, `{"createUser": "`+tabletest.User+`", "pwd": "`+tabletest.Password+`", "roles": ["root"]}`)
-	s.client = connect(t, s.URL(address))
 	return s
 }
 
@@ -89,7 +106,7 @@ func (s *Server) Run(t testing.TB, command string) { s.run(t, tabletest.Name, co
 func (s *Server) run(t testing.TB, database, text string) {
 	var command bson.D
 	require.NoError(t, bson.UnmarshalExtJSON([]byte(text), false, &command))
-	require.NoError(t, s.client.Database(database).RunCommand(context.Background(), command).Err(), text)
+	require.NoError(t, s.Client.Database(database).RunCommand(context.Background(), command).Err(), text)
 }
 
 // Collection makes one of a new name, with a unique index on each of some fields.
@@ -105,7 +122,7 @@ func (s *Server) Collection(t testing.TB, unique ...string) string {
 // Find returns the documents of a collection in the order of their insertion, without _id.
 func (s *Server) Find(t testing.TB, collection string) (found []bson.Raw) {
 	ctx := context.Background()
-	cursor, err := s.client.Database(tabletest.Name).Collection(collection).Find(ctx, bson.D{}, options.Find().SetProjection(bson.M{"_id": 0}))
+	cursor, err := s.Client.Database(tabletest.Name).Collection(collection).Find(ctx, bson.D{}, options.Find().SetProjection(bson.M{"_id": 0}))
 	require.NoError(t, err)
 	require.NoError(t, cursor.All(ctx, &found))
 	return found
