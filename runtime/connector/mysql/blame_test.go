@@ -74,13 +74,14 @@ func (s subject) missingPartition(t *testing.T) {
 	require.Contains(t, s.Waits(t, name, "ANALYZE TABLE %s", "ALTER TABLE %s ADD PARTITION (PARTITION high VALUES LESS THAN (20))", wait), "no partition")
 }
 
-// fullCache has a trigger give the answer of a server whose max_binlog_cache_size holds 50 rows.
+// fullCache has a trigger give the answer of a server whose max_binlog_cache_size holds 50 rows, or no large one.
 func (s subject) fullCache(t *testing.T) {
 	name := s.Create(t, "k bigint, v text")
 	s.Must(t, "CREATE TRIGGER "+name+" BEFORE INSERT ON "+name+" FOR EACH ROW BEGIN "+
 		"SET @count = IF(@began <=> now(6), @count + 1, 1), @began = now(6); "+
-		"IF @count > 50 THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1197; END IF; END")
+		"IF @count > 50 OR NEW.v = 'large' THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1197; END IF; END")
 	s.CatchesUp(t, name, 200, "a")
+	require.Contains(t, s.Open(t, tabletest.Target{Table: name, Columns: tabletest.Worded}).Reasons("[1]", `["large"]`)[0], "error 1197")
 }
 
 // unknownMode lets the server refuse the mode that only MySQL has, as TiDB does.

@@ -252,7 +252,7 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	result, err := d.conn.ExecContext(ctx, text, nil)
 	if err != nil {
 		d.stale, d.abandoned = true, !isAnswer(err)
-		return 0, d.judge(ctx, err)
+		return 0, d.judge(ctx, err, len(rows) == 1)
 	}
 	if counts {
 		return len(rows) - d.skipped(ctx), nil

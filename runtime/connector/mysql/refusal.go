@@ -49,10 +49,12 @@ var (
 var harmless = []uint16{1021, 1036, 1053, 1054, 1110, 1114, 1142, 1143, 1146, 1205, 1213, 1290, 1317, 1364, 1792, 1836, 1906, 1927, 3105}
 
 // passing are the classes of SQLSTATEs about the session: connection, transaction state, rollback and interruption.
-// overloads are the errors of a statement that is too much or too slow for the server.
+// overloads are the errors of a statement that is too much or too slow for the server. oversizes are those of a limit
+// for one statement, which a row may exceed by itself.
 var (
 	passing   = []string{"08", "25", "40", "70"}
-	overloads = []uint16{1037, 1038, 1041, 1197, 1206, 1969, 3024, 3170}
+	overloads = []uint16{1037, 1041, 1206, 1969, 3024}
+	oversizes = []uint16{1038, 1197, 3170}
 )
 
 var generated = regexp.MustCompile(`(?i)(VIRTUAL|STORED|PERSISTENT) GENERATED`)
@@ -66,7 +68,7 @@ var (
 )
 
 // judge turns the error of an INSERT into the refusal of a row, into trouble, or into an unexplained answer.
-func (d *database) judge(ctx context.Context, err error) error {
+func (d *database) judge(ctx context.Context, err error, alone bool) error {
 	e, answered := errors.AsType[*mysql.MySQLError](err)
 	if !answered || slices.Contains(harmless, e.Number) {
 		return d.trouble(err)
@@ -82,7 +84,7 @@ func (d *database) judge(ctx context.Context, err error) error {
 		return &table.Unexplained{Code: code, Cause: fmt.Errorf("the server refuses column '%s', which VALUES does not name: %s (%s)", column, reason, code)}
 	case reason != "":
 		return table.Refused(d.plan.Table, fmt.Sprintf("%s (%s%s)", reason, d.place(e), code))
-	case slices.Contains(passing, class) || slices.Contains(overloads, e.Number):
+	case slices.Contains(passing, class) || slices.Contains(overloads, e.Number) || slices.Contains(oversizes, e.Number) && !alone:
 		return unknown
 	}
 	return &table.Unexplained{Code: code, Cause: unknown}

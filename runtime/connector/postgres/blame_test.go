@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/revision"
+	"nervix/runtime/connector"
 	"nervix/runtime/connector/table/tabletest"
 )
 
@@ -27,6 +28,8 @@ func (s subject) unlistedRefusals(t *testing.T) {
 	s.FailsAlone(t, s.triggered(t, "k bigint PRIMARY KEY, v text", "PERFORM NEW.v::hstore"), "a=>b", "a=>")
 	s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v text, n text GENERATED ALWAYS AS (nullif(v, 'none')) STORED NOT NULL"), "some", "none")
 	s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v text, n int GENERATED ALWAYS AS (coalesce(v, 'none')::int) STORED"), "1", "many")
+	s.FailsAlone(t, s.triggered(t, "k bigint PRIMARY KEY, v text", "PERFORM to_tsvector(NEW.v::regconfig, 'a')"), "english", "klingon")
+	s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v regtype"), "int", "a b c")
 	s.Must(t, "CREATE DOMAIN word AS text CHECK (VALUE IS NOT NULL AND VALUE <> 'private')")
 	s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v word"), "fine", "private")
 
@@ -81,6 +84,12 @@ func (s subject) faultsOfTheTable(t *testing.T) {
 }
 
 func (s subject) conflicts(t *testing.T) {
+	name := s.Create(t, "k bigint, v bigint")
+	keyless := s.Open(t, tabletest.Target{Table: name, Columns: tabletest.Pair, Conflict: &revision.Conflict{Columns: []string{"k"}}}).Sink.(connector.ConnectingSink)
+	require.ErrorContains(t, keyless.Connect(t.Context()), "no unique or exclusion constraint", "before the first row")
+	s.Must(t, "CREATE UNIQUE INDEX ON "+name+" (k)")
+	require.NoError(t, keyless.Connect(t.Context()))
+
 	s.WaitsBesideConflicts(t, func(event, condition string) string {
 		return "CREATE FUNCTION %[1]s() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN IF " + condition + " THEN PERFORM ('$.[' || NEW.k)::jsonpath; END IF; " +
 			"RETURN NEW; END $$; CREATE TRIGGER each " + event + " ON %[1]s FOR EACH ROW EXECUTE FUNCTION %[1]s()"

@@ -39,9 +39,16 @@ var reasons = map[string]string{
 // resources, locks, operator and system.
 const passing = "08 25 40 53 55 57 58"
 
-// ofDatabase are further SQLSTATEs that an administrator mends: a missing privilege, table, column, function or type,
+// mendable are further SQLSTATEs that an administrator mends: a missing privilege, table, column, function or type,
 // a sequence at its end, and damaged data. A trigger may meet them for only some rows, but those rows are good.
-var ofDatabase = []string{"42501", "42P01", "42703", "42883", "42704", "3F000", "2200H", "XX001", "XX002"}
+var mendable = []string{"42501", "42P01", "42703", "42883", "42704", "3F000", "2200H", "XX001", "XX002"}
+
+func ofDatabase(e *pgconn.PgError) bool { return slices.Contains(mendable, e.Code) && !lacksNamed(e) }
+
+// lacksNamed reports whether an object is missing whose name stands in no statement. It may be a value, such as the language of a text.
+func lacksNamed(e *pgconn.PgError) bool {
+	return e.Code == "42704" && e.Position == 0 && e.InternalPosition == 0
+}
 
 // raised is the routine behind RAISE of PL/pgSQL, whose code and message are the author's choice.
 const raised = "exec_stmt_raise"
@@ -53,7 +60,7 @@ func reason(e *pgconn.PgError) string {
 		return reasons["P0"]
 	case e.Code == "42501" && e.Routine == "ExecWithCheckOptions":
 		return "it violates a row security policy"
-	case slices.Contains(ofDatabase, e.Code):
+	case ofDatabase(e):
 		return ""
 	case e.Code == "42601" && e.Where == "": // how tsvector and others refuse their input
 		return reasons["22"]
@@ -66,8 +73,8 @@ func class(e *pgconn.PgError) string { return e.Code[:min(2, len(e.Code))] }
 // judge turns the error of an insertion into the refusal of a row, into trouble, or into an unexplained answer.
 func (d *database) judge(ctx context.Context, err error, alone bool) error {
 	e, answered := errors.AsType[*pgconn.PgError](err)
-	// An error with a position lies in the statement.
-	if !answered || e.SeverityUnlocalized != "ERROR" || strings.Contains(passing, class(e)) || e.Position != 0 {
+	// An error with a position lies in the statement, unless a type has parsed a value.
+	if !answered || e.SeverityUnlocalized != "ERROR" || strings.Contains(passing, class(e)) || e.Position != 0 && e.Where == "" {
 		return d.trouble(err)
 	}
 	facts := "SQLSTATE " + e.Code
@@ -113,7 +120,7 @@ func (d *database) doubt(ctx context.Context, e *pgconn.PgError, alone bool) err
 		if column := d.unfit(ctx, e.Code); column != "" {
 			return table.Refused(d.plan.Table, reasons["22"]+" ("+column+facts+")")
 		}
-		if slices.Contains(ofDatabase, e.Code) {
+		if ofDatabase(e) {
 			return d.trouble(e)
 		}
 	}
@@ -201,10 +208,10 @@ func (d *database) unfit(ctx context.Context, code string) string {
 
 func mayShowValue(e *pgconn.PgError) bool {
 	// EXECUTE runs a text that a trigger may have made of values.
-	if e.Routine == raised || class(e) == "XX" || strings.Contains(e.Where, "EXECUTE") {
+	if e.Routine == raised || class(e) == "XX" || strings.Contains(e.Where, "EXECUTE") || lacksNamed(e) {
 		return true
 	}
-	return e.Position == 0 && e.Where != "" && !strings.Contains(passing, class(e)) && !slices.Contains(ofDatabase, e.Code)
+	return e.Where != "" && !strings.Contains(passing, class(e)) && !ofDatabase(e)
 }
 
 // trouble words a failure that is not about a row, without the login and without values.

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/jackc/pgx/v5/pgconn"
+
 	"nervix/generated/revision"
 	"nervix/runtime/connector/table"
 )
@@ -71,7 +73,19 @@ func (d *database) describe(ctx context.Context) error {
 	if d.types, d.statement = list+precisions, insertion(d.plan, d.columns); d.plan.Conflict != nil && d.plan.Conflict.Deletes {
 		d.deletion = deletion(d.plan, d.columns)
 	}
-	return nil
+	return d.checkKey(ctx)
+}
+
+// checkKey has the insertion planned, which fails if no unique constraint fits the key of ON CONFLICT. Other answers are left to the first row.
+func (d *database) checkKey(ctx context.Context) error {
+	if d.plan.Conflict == nil || len(d.plan.Conflict.Columns) == 0 {
+		return nil
+	}
+	err := d.conn.ExecParams(ctx, "EXPLAIN "+d.statement, make([][]byte, len(d.columns)), nil, nil, nil).Read().Err
+	if e, answered := errors.AsType[*pgconn.PgError](err); answered && e.Code != "42P10" {
+		return nil
+	}
+	return err
 }
 
 // value is the expression that makes the values of a column from a parameter.
