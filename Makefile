@@ -260,8 +260,7 @@ lake-emulators: ## Test the stores of Azure and GCS against Azurite and fake-gcs
 $(BIN)/clickhouse/node_modules:
 	npm install --silent --ignore-scripts --prefix $(abspath $(@D)) @chdb/lib-linux-x64-gnu@26.7.3-stable.1
 
-clickhouse: build $(BIN)/clickhouse/node_modules ## Test the connector against the engine of ClickHouse; KILLS=30 kills each side so often; needs npm and Linux on x86-64
-	go build -o $(BIN)/clickhouse/ ./runtime/connector/clickhouse/clickhousetest/engine
+clickhouse: build $(BIN)/clickhouse/node_modules ## Test the connector against ClickHouse; KILLS=30 kills each side so often; needs npm, python3 and Linux on x86-64
 	CLICKHOUSE=$(abspath $(BIN))/clickhouse $(PART) -count=1
 
 kills: build ## Kill Nervix during commands, records and a restore, and the servers of JetStream and Redis streams, each KILLS times

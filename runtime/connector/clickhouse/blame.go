@@ -21,6 +21,13 @@ type suspect struct {
 	refusal *exception
 }
 
+// noteUnknown notes that rows may be at fault for a code.
+func (s *sink) noteUnknown(code int) {
+	if code != s.unknown {
+		s.unknown, s.witnessed = code, false
+	}
+}
+
 // judge settles the suspects. They are at fault if they keep getting their code after others were taken.
 func (s *sink) judge(ctx context.Context) error {
 	if s.unanswered >= mostSuspects {

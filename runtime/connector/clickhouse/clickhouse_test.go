@@ -2,6 +2,7 @@ package clickhouse
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -16,7 +17,6 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/connector"
 	"nervix/runtime/connector/clickhouse/clickhousetest"
 	"nervix/runtime/connector/table/tabletest"
 )
@@ -143,9 +143,20 @@ func FuzzEveryValueThatIsTakenIsJSON(f *testing.F) {
 }
 
 func TestAgainstClickHouse(t *testing.T) {
-	s := clickhousetest.Start(t, "")
+	s := clickhousetest.Start(t)
 	sinkOf := func(t *testing.T, name string, columns ...revision.Field) *tabletest.Sink {
 		return open(t, s.URL(s.Address), tabletest.Target{Table: name, Columns: columns})
+	}
+	const window = "SETTINGS non_replicated_deduplication_window = 10"
+	text := column("v", datatype.KindString)
+	// viewed gives a table a view, and returns a sink of the user old and the way to count the rows of both.
+	viewed := func(t *testing.T, engine, view string) (*tabletest.Sink, func() string) {
+		name := s.NewName()
+		s.Must(t, "CREATE TABLE "+name+" (v String) ENGINE = "+engine)
+		s.Must(t, "CREATE MATERIALIZED VIEW "+name+"_seen ENGINE = MergeTree ORDER BY n "+view+" AS SELECT toInt32(v) AS n FROM "+name)
+		return open(t, "http://old@"+s.Address, tabletest.Target{Table: name, Columns: []revision.Field{text}}), func() string {
+			return s.Must(t, "SELECT (SELECT count() FROM "+name+"), (SELECT count() FROM "+name+"_seen)")[0]
+		}
 	}
 	t.Run("a value is stored as it is, or refused", func(t *testing.T) {
 		const i64, f64, text, json, at = datatype.KindI64, datatype.KindF64, datatype.KindString, datatype.KindJson, datatype.KindDatetime
@@ -211,15 +222,14 @@ func TestAgainstClickHouse(t *testing.T) {
 		require.Equal(t, []string{"1", "2"}, s.Must(t, "SELECT * FROM shop.`a\\`b` ORDER BY 1"))
 	})
 	t.Run("a table that drops repetitions keeps equal rows", func(t *testing.T) {
-		name := s.Table(t, "k Int64", "SETTINGS non_replicated_deduplication_window = 10")
-		sink := sinkOf(t, name, number...)
-		rows, outcomes := sink.Rows(`[1,2]`), make([]error, 2)
+		sink, counts := viewed(t, "MergeTree ORDER BY v "+window, window)
+		rows, outcomes := sink.Rows(`["1","2"]`), make([]error, 2)
 		for range 2 {
 			sink.Publish(t.Context(), rows, outcomes)
 			require.NoError(t, errors.Join(outcomes...))
 		}
-		sink.Store(`[1,2]`)
-		require.Equal(t, []string{"4"}, s.Must(t, "SELECT count() FROM "+name))
+		sink.Store(`["1","2"]`)
+		require.Equal(t, "4|4", counts())
 	})
 	t.Run("too many partitions make the inserts smaller", func(t *testing.T) {
 		var keys []any
@@ -230,6 +240,23 @@ func TestAgainstClickHouse(t *testing.T) {
 		require.ErrorContains(t, sink.Trouble(tabletest.List(keys...)), "code 252")
 		sink.Store(tabletest.List(keys...))
 	})
+	t.Run("too many parts leave the inserts as they are", func(t *testing.T) {
+		name := s.Table(t, "k Int64", "SETTINGS parts_to_throw_insert = 1")
+		sink := sinkOf(t, name, number...)
+		sink.Store(`[0]`)
+		require.ErrorContains(t, sink.Trouble(`[1,2,3,4]`), "code 252")
+		s.Must(t, "SYSTEM STOP MERGES "+name)
+		s.Must(t, "ALTER TABLE "+name+" RESET SETTING parts_to_throw_insert")
+		sink.Store(`[1,2,3,4]`)
+		require.Equal(t, []string{"2"}, s.Must(t, "SELECT uniq(_part) FROM "+name))
+	})
+	t.Run("an empty text that is no number fails alone", func(t *testing.T) {
+		for _, number := range []string{"toInt32(v)", "toDecimal32(v, 2)"} {
+			sink := sinkOf(t, s.Table(t, "v String, n MATERIALIZED "+number, ""), text)
+			const empty = "an expression of the table reads an empty text as a number (code 32 ATTEMPT_TO_READ_AFTER_EOF)"
+			require.Equal(t, []string{empty, "", empty, ""}, append(sink.Reasons(`[""]`), sink.Reasons(`["1","","3"]`)...))
+		}
+	})
 	t.Run("an unknown code is the row's only if others pass", func(t *testing.T) {
 		name := s.Table(t, "k Int64, part Array(Int64) MATERIALIZED arrayWithConstant(k, 1)", "")
 		sink := sinkOf(t, name, number...)
@@ -237,17 +264,28 @@ func TestAgainstClickHouse(t *testing.T) {
 		require.Equal(t, []string{"the server refuses its values and takes others (code 128 TOO_LARGE_ARRAY_SIZE)", ""}, sink.Reasons(`[-1,2]`))
 		require.Equal(t, []string{"2"}, s.Must(t, "SELECT k FROM "+name))
 	})
-	t.Run("a constraint and a view refuse one row", func(t *testing.T) {
-		name := s.Table(t, "k Int64, CONSTRAINT positive CHECK k > 0", "")
-		s.Must(t, "CREATE MATERIALIZED VIEW seen ENGINE = Memory AS SELECT throwIf(k = 9) AS k FROM "+name)
-		sink := sinkOf(t, name, number...)
-		require.Equal(t, []string{"", "it violates a constraint (code 469 VIOLATED_CONSTRAINT)", ""}, sink.Reasons(`[1,-2,3]`))
-		require.Equal(t, []string{"1", "3"}, s.Must(t, "SELECT k FROM "+name+" ORDER BY k"))
-		require.Empty(t, sink.Notices.List())
-		require.Contains(t, sink.Reasons(`[9]`)[0], "a materialized view refuses it")
-		require.Equal(t, connector.NoticeWarning, sink.Notices.List()[0].Kind)
+	t.Run("a constraint refuses one row, whatever it says", func(t *testing.T) {
+		name := s.Table(t, "v String, CONSTRAINT short CHECK length(v) < 2", "")
+		require.Equal(t, []string{"", "it violates a constraint (code 469 VIOLATED_CONSTRAINT)", ""}, sinkOf(t, name, text).Reasons(`["a",": while pushing to view a.b. ","c"]`))
+		require.Equal(t, []string{"a", "c"}, s.Must(t, "SELECT v FROM "+name+" ORDER BY v"))
+	})
+	t.Run("a view that refuses a row doubles no other", func(t *testing.T) {
+		for _, rows := range []string{`["","2","3","4"]`, `["1","2","x","4"]`} {
+			sink, counts := viewed(t, "MergeTree ORDER BY v", "")
+			sink.Store(rows)
+			require.Equal(t, "4|0", counts())
+			require.Regexp(t, "rows that views may lack 4 .*its views may lack them all", fmt.Sprint(sink.Notices.List()))
+			sink, counts = viewed(t, "Null", "")
+			require.Regexp(t, `^a materialized view refuses it[^(]*\([^(]*\)$`, strings.Join(sink.Reasons(rows), ""))
+			require.Equal(t, "0|3", counts(), "only the view keeps rows")
+		}
 	})
 	t.Run("rows wait for what is not their fault", func(t *testing.T) {
+		crowded, _ := viewed(t, "MergeTree ORDER BY v", "SETTINGS parts_to_throw_insert = 1")
+		crowded.Store(`["1"]`)
+		require.ErrorContains(t, crowded.Trouble(`["2","3"]`), "code 252")
+		s.Must(t, "CREATE TABLE narrow (k Int64) ORDER BY k")
+		require.ErrorContains(t, open(t, "http://narrow@"+s.Address, tabletest.Target{Table: "narrow", Columns: number}).Trouble(`[1]`), "SHOW COLUMNS")
 		sink := sinkOf(t, "late", number...)
 		require.ErrorContains(t, sink.Trouble(`[300]`), "code 60 UNKNOWN_TABLE")
 		s.Must(t, "CREATE TABLE late (other Int8) ENGINE = MergeTree ORDER BY tuple()")

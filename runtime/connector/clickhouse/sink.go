@@ -7,7 +7,9 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -29,19 +31,21 @@ const (
 )
 
 // insertSettings undo what a profile of the user might say. The server must confirm only what it has stored, and skip nothing.
+// It must make one block of an insert, and drop a repetition in the views too.
 var insertSettings = url.Values{
 	"async_insert": {"0"}, "insert_distributed_sync": {"1"}, "input_format_allow_errors_num": {"0"}, "input_format_allow_errors_ratio": {"0"},
 	"input_format_null_as_default": {"1"}, "date_time_input_format": {"best_effort"},
+	"min_insert_block_size_rows": {"1048449"}, "min_insert_block_size_bytes": {"268402944"}, "deduplicate_blocks_in_dependent_materialized_views": {"1"},
 }
 
 type sink struct {
 	*server
-	config           connector.SinkConfig
-	table            string
-	describe, insert []byte
-	maxBatch         int
-	held             atomic.Int64
-	unwatch          func()
+	config                 connector.SinkConfig
+	table                  string
+	describe, show, insert []byte
+	maxBatch               int
+	held                   atomic.Int64
+	unwatch                func()
 
 	mu sync.Mutex // Publish and Close exclude each other
 	// shapes are those of definition, the last answer about the table.
@@ -62,6 +66,8 @@ type sink struct {
 	fickle int
 	proven map[int]bool
 	pause  time.Duration
+	// unviewed counts the rows that the table has taken and a view has not.
+	unviewed int
 }
 
 // line is a row as it is sent.
@@ -100,6 +106,7 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 		pause: firstPause, proven: map[int]bool{},
 		server: server, config: config, table: plan.Table, maxBatch: int(min(max(plan.MaxBatch, 1), mostRows)),
 		describe: []byte("DESCRIBE TABLE " + name + " FORMAT JSONCompactEachRow"),
+		show:     []byte("SHOW CREATE TABLE " + name + " FORMAT JSONCompactEachRow"),
 		insert:   []byte("INSERT INTO " + name + " (" + strings.Join(columns, ", ") + ") FORMAT JSONCompactEachRow"),
 	}
 	s.unwatch = config.Holding.Watch(s.held.Load)
@@ -145,6 +152,9 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 // Connect reads how the table is defined. A row that races with ALTER TABLE counts as written before it.
 func (s *sink) Connect(ctx context.Context) error {
 	answer, err := s.run(ctx, url.Values{}, s.describe, nil)
+	if refusal, refused := errors.AsType[*exception](err); refused && refusal.code == 497 {
+		return fmt.Errorf("the user needs the grant SHOW COLUMNS on table '%s', besides INSERT: %w", s.table, err)
+	}
 	if err == nil && (s.shapes == nil || !bytes.Equal(answer, s.definition)) {
 		s.definition = answer
 		s.shapes, err = shapesOf(answer, s.table, s.config.Columns)
@@ -193,8 +203,10 @@ func (s *sink) write(ctx context.Context, lines []line) error {
 	switch {
 	case err == nil || refused && refusal.passes() || !refused && !errors.Is(err, failure.CodeMessageTooLarge):
 		return err
-	case refused && reasons[refusal.code] == "" && refusal.code != s.unknown:
-		s.unknown, s.witnessed = refusal.code, false
+	case refused && refusal.doubtful && refusal.code != s.unknown && !s.proven[refusal.code]:
+		return err
+	case refused && refusal.fault() == "":
+		s.noteUnknown(refusal.code)
 	}
 	switch half := len(lines) / 2; {
 	case half > 0:
@@ -204,7 +216,7 @@ func (s *sink) write(ctx context.Context, lines []line) error {
 		return s.write(ctx, lines[half:])
 	case !refused:
 		*lines[0].outcome = table.TooLarge()
-	case reasons[refusal.code] != "":
+	case refusal.fault() != "":
 		*lines[0].outcome = table.Refused(s.table, refusal.reason())
 	default:
 		s.unanswered++
@@ -223,15 +235,15 @@ func (s *sink) send(ctx context.Context, lines []line, data []byte) error {
 	if err == nil && len(bytes.TrimSpace(answer)) > 0 {
 		err = errors.New("the answer to an insert is not that of ClickHouse")
 	}
-	refusal, refused := errors.AsType[*exception](err)
-	if refused && refusal.ofView {
-		s.config.Notices.Warn("view", "a materialized view of the table has failed an insert; the table may hold those rows several times")
+	if refusal, refused := errors.AsType[*exception](err); refused && refusal.ofView {
+		err = s.viewFailed(ctx, refusal, len(lines))
+	} else if err == nil {
+		s.chunk.Succeeded(len(lines))
 	}
 	if err != nil {
-		s.failed(first, len(lines), errors.Is(err, failure.CodeUnconfirmed), refused && slices.Contains(crowded, refusal.code))
+		s.failed(first, len(lines), err)
 		return err
 	}
-	s.chunk.Succeeded(len(lines))
 	s.doubt, s.witnessed, s.unanswered = doubt{}, true, 0
 	for _, l := range lines {
 		*l.outcome = nil
@@ -239,15 +251,44 @@ func (s *sink) send(ctx context.Context, lines []line, data []byte) error {
 	return nil
 }
 
-// failed decides on the size of the repetition. It is smaller only if the server says so, or is late three times.
-func (s *sink) failed(first connector.Identity, rows int, late, tooMany bool) {
+// storing finds a table that keeps its rows itself, as those of the engines Null and Distributed do not.
+var storing = regexp.MustCompile(`^\["CREATE TABLE .*\)\\nENGINE = \w*MergeTree`)
+
+// viewFailed returns nil if the rows count as written. A table stores a block before its views compute theirs, so
+// halves would double the rows. They are repeated only for a fault of the server, and then as they are.
+func (s *sink) viewFailed(ctx context.Context, refusal *exception, rows int) error {
+	definition, err := s.run(ctx, url.Values{}, s.show, nil)
+	if err != nil {
+		return errors.New("a materialized view has failed, and the engine of the table cannot be read: " + err.Error()) // no answer about the rows
+	}
+	refusal.kept = storing.Match(definition)
+	if !refusal.kept || !refusal.ofValues() {
+		s.config.Notices.Warn("view", "a materialized view of the table has failed an insert; the table or its other views may hold those rows several times")
+		return refusal
+	}
+	if refusal.scattered {
+		s.chunk.Failed(rows)
+	}
+	s.unviewed += rows
+	s.config.Notices.Show("rows that views may lack", strconv.Itoa(s.unviewed))
+	s.config.Notices.Warn("view lacks rows", "a materialized view has refused an insert ("+refusal.label()+"); the table has those rows, but its views may lack them all")
+	return nil
+}
+
+// failed decides on the repetition. It is smaller if the rows have too many partitions, or at the third failure that they may have caused.
+func (s *sink) failed(first connector.Identity, rows int, err error) {
 	if s.doubt.first != first || s.doubt.rows != rows {
 		s.doubt = doubt{first: first, rows: rows}
 	}
-	if late {
+	refusal, refused := errors.AsType[*exception](err)
+	doubtful := refused && refusal.doubtful && !refusal.kept
+	if doubtful || refused && slices.Contains(crowded, refusal.code) || errors.Is(err, failure.CodeUnconfirmed) {
 		s.doubt.times++
 	}
-	if tooMany || s.doubt.times == 3 {
+	if s.doubt.times == 3 && doubtful {
+		s.noteUnknown(refusal.code)
+	}
+	if s.doubt.times == 3 || refused && refusal.scattered {
 		s.doubt = doubt{}
 		s.chunk.Failed(rows)
 	}

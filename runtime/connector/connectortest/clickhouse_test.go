@@ -17,13 +17,14 @@ func (f fixtures) ClickhouseSink() SinkFixture {
 	var server *clickhousetest.Server
 	return func(t *testing.T, _ string) SinkPeer {
 		if clickhousetest.Need(t); server == nil {
-			server = clickhousetest.Start(f.suite, "")
+			server = clickhousetest.Start(f.suite)
 		}
-		name := server.Table(t, "payload String, CONSTRAINT taken CHECK payload != 'refused'", "")
+		name := server.Table(t, "payload String, read MATERIALIZED formatQuery(if(payload = '(', payload, 'SELECT 1')), CONSTRAINT taken CHECK payload != 'refused'", "")
 		proxy := servertest.NewProxy(t, server.Address)
 		server.Must(t, "SYSTEM STOP MERGES "+name)
 		return SinkPeer{
 			Server: proxy, Refused: connector.Message{Payload: []byte("refused")}, Refusal: failure.CodeRowRefused,
+			Puzzling: "(",
 			Obstruct: func() func() {
 				server.Must(t, "ALTER TABLE "+name+" MODIFY SETTING parts_to_throw_insert = 1")
 				return func() { server.Must(t, "ALTER TABLE "+name+" RESET SETTING parts_to_throw_insert") }

@@ -22,8 +22,10 @@ func (f fixtures) MongoDBSink() SinkFixture {
 		name, proxy := server.NewName(), servertest.NewProxy(t, server.Address)
 		create := func() { server.Run(t, `{"create": "`+name+`", "validator": {"payload": {"$ne": "refused"}}}`) }
 		create()
+		server.Run(t, `{"createIndexes": "`+name+`", "indexes": [{"key": {"words": "text"}, "name": "words", "language_override": "payload", "partialFilterExpression": {"payload": "("}}]}`)
 		return SinkPeer{
 			Server: proxy, Refused: connector.Message{Payload: []byte("refused")}, Refusal: failure.CodeRowRefused,
+			Puzzling: "(",
 			Obstruct: func() func() {
 				server.Run(t, `{"drop": "`+name+`"}`)
 				return create

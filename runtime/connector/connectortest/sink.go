@@ -27,7 +27,9 @@ type SinkPeer struct {
 	// Refused is a message that the system never takes, and Refusal the failure that the sink gives for it.
 	Refused connector.Message
 	Refusal failure.Code
-	Server  Server
+	// Puzzling is a payload that the system always answers with a code that may as well concern itself; empty if there is none.
+	Puzzling string
+	Server   Server
 	// Obstruct lets the running system refuse every record, as a full queue or a missing right does. It is called after
 	// one record has arrived. A sink without an ACK mode needs none.
 	Obstruct func() (mend func())
@@ -155,6 +157,28 @@ func (s *sinkTest) refusal() {
 	require.ErrorIs(s.t, outcomes[1], s.peer.Refusal)
 	require.True(s.t, connector.IsRecordError(outcomes[1]))
 	s.expect("a", "b")
+	if s.peer.Puzzling != "" {
+		s.puzzle()
+	}
+}
+
+// puzzle repeats what is not settled, as an emitter does. No list of codes may let one record hold up the others for good.
+func (s *sinkTest) puzzle() {
+	left, failed := []string{"c", "d", s.peer.Puzzling, "e"}, []string(nil)
+	for try := 0; len(left) > 0; try++ {
+		require.Less(s.t, try, 10, "%q are stuck", left)
+		sent := left
+		left = nil
+		for i, outcome := range s.publish(messages(sent...)) {
+			if connector.IsRecordError(outcome) {
+				failed = append(failed, sent[i])
+			} else if outcome != nil {
+				left = append(left, sent[i])
+			}
+		}
+	}
+	require.Equal(s.t, []string{s.peer.Puzzling}, failed)
+	s.expect("a", "b", "c", "d", "e")
 }
 
 // openImpatient shortens the wait for confirmations. A slow machine may then cause repetitions.

@@ -21,24 +21,25 @@ import (
 )
 
 func (f fixtures) PostgresSink() SinkFixture {
-	return f.table(postgrestest.Start, postgres.Open, func(name string) revision.Sink { return &revision.PostgresSink{Table: name, MaxBatch: 16} })
+	return f.table(postgrestest.Start, postgres.Open, "payload::text::regconfig IS NULL", func(name string) revision.Sink { return &revision.PostgresSink{Table: name, MaxBatch: 16} })
 }
 
 func (f fixtures) MySQLSink() SinkFixture {
-	return f.table(mysqltest.Start, mysql.Open, func(name string) revision.Sink { return &revision.MySQLSink{Table: name, MaxBatch: 16} })
+	return f.table(mysqltest.Start, mysql.Open, "'a' REGEXP payload", func(name string) revision.Sink { return &revision.MySQLSink{Table: name, MaxBatch: 16} })
 }
 
 // table is the fixture of a sink with VALUES. Its cases share a server, which the first one starts while it runs
-// alone. Each has a table and a gate of its own.
-func (f fixtures) table(start func(servertest.T) *tabletest.Database, open connector.SinkOpener, plan func(table string) revision.Sink) SinkFixture {
+// alone. Each has a table and a gate of its own. puzzle is a condition that cannot be computed for an open bracket.
+func (f fixtures) table(start func(servertest.T) *tabletest.Database, open connector.SinkOpener, puzzle string, plan func(table string) revision.Sink) SinkFixture {
 	var database *tabletest.Database
 	return func(t *testing.T, _ string) SinkPeer {
 		if database == nil {
 			database = start(lasting{t, f.suite})
 		}
-		name, gate := database.Create(t, "place serial, payload varchar(10)"), tabletest.NewGate(t, database.Address)
+		name, gate := database.Create(t, "place serial, payload varchar(10), CHECK (payload <> '(' OR "+puzzle+")"), tabletest.NewGate(t, database.Address)
 		return SinkPeer{
 			Server: gate, Refused: connector.Message{Payload: []byte("longer than ten")}, Refusal: failure.CodeRowRefused,
+			Puzzling: "(",
 			Obstruct: func() func() {
 				database.Must(t, "ALTER TABLE "+name+" ADD tenant int NOT NULL DEFAULT 0; ALTER TABLE "+name+" ALTER tenant DROP DEFAULT")
 				return func() { database.Must(t, "ALTER TABLE "+name+" DROP tenant") }

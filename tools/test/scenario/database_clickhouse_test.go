@@ -1,7 +1,11 @@
 package scenario
 
 import (
+	"crypto/tls"
 	"fmt"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
 	"slices"
 	"strings"
 	"testing"
@@ -17,10 +21,17 @@ import (
 func TestClickHouse(t *testing.T) {
 	clickhousetest.Need(t)
 	certs, mount := secured(t)
-	s := clickhousetest.Start(t, certs)
+	s := clickhousetest.Start(t)
+	pair, err := tls.LoadX509KeyPair(certs+"/tls.crt", certs+"/tls.key")
+	require.NoError(t, err)
+	// clickhouse-local does not listen for HTTPS.
+	secure := httptest.NewUnstartedServer(httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: s.Address}))
+	secure.TLS = &tls.Config{Certificates: []tls.Certificate{pair}}
+	secure.StartTLS()
+	t.Cleanup(secure.Close)
 	t.Run("while it runs", func(t *testing.T) {
 		t.Run("the graph of its page", func(t *testing.T) {
-			p, proxy := withSecret(t, "db", tabletest.Password), servertest.NewProxy(t, s.Secure)
+			p, proxy := withSecret(t, "db", tabletest.Password), servertest.NewProxy(t, secure.Listener.Addr().String())
 			name := s.Table(t, "sensor LowCardinality(String), celsius Int16, seen String", "")
 			proxy.Stop()
 			running := startPlant(t, p, "clickhouse.md", slices.Concat(mount, unanswered, []string{

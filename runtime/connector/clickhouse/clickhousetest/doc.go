@@ -1,3 +1,2 @@
-// Package clickhousetest runs the engine of ClickHouse for tests. No current server can be installed, so the program in
-// the folder engine stands in for its HTTP interface and its logins. It is for tests only.
+// Package clickhousetest runs ClickHouse for tests: the clickhouse-local in the library chDB, with its own HTTP interface and logins.
 package clickhousetest

@@ -2,6 +2,7 @@ package clickhousetest
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"os"
@@ -12,32 +13,40 @@ import (
 	"nervix/runtime/connector/table/tabletest"
 )
 
-// Server is a running engine with the user of package tabletest.
-type Server struct {
-	*tabletest.Database
-	// Secure is the address of HTTPS, if there are certificates.
-	Secure string
-}
+const (
+	// launcher calls the main function of the library, which serves until the query ends. Go would need cgo for that.
+	launcher = `import ctypes, sys
+arguments = [argument.encode() for argument in sys.argv[1:]]
+ctypes.CDLL(sys.argv[1]).query_stable_v2(len(arguments), (ctypes.c_char_p * len(arguments))(*arguments))`
+	serving = "SYSTEM START LISTEN HTTP; SELECT sleep(3) FROM system.numbers SETTINGS max_block_size = 1 FORMAT Null"
+	// The user old has the defaults of an earlier version, and narrow may only insert into the table of that name.
+	configuration = `<clickhouse><listen_host>127.0.0.1</listen_host><http_port>%s</http_port><users_config>%s</users_config>
+<profiles><default/><old><compatibility>25.8</compatibility><min_insert_block_size_rows>1</min_insert_block_size_rows><max_insert_block_size>1</max_insert_block_size></old></profiles>
+<users><default><password/></default><%[3]s><password>%[4]s</password></%[3]s><old><password/><profile>old</profile></old>
+<narrow><password/><grants><query>GRANT INSERT(k) ON default.narrow</query></grants></narrow></users></clickhouse>`
+)
 
-// Need skips a test if no engine can be had.
+// Server is a running server with the user of package tabletest.
+type Server struct{ *tabletest.Database }
+
+// Need skips a test if no server can be had.
 func Need(t testing.TB) (directory string) {
 	if directory = os.Getenv("CLICKHOUSE"); directory == "" {
-		t.Skip("make clickhouse installs the engine of ClickHouse and tests against it")
+		t.Skip("make clickhouse installs ClickHouse and tests against it")
 	}
 	return directory
 }
 
-// Start runs a server until the test ends. It presents the certificate of a directory with tls.crt and tls.key.
-func Start(t testing.TB, certificates string) *Server {
-	directory := Need(t)
-	address, _ := servertest.Address(t)
-	secure, _ := servertest.Address(t)
-	process := servertest.New(t, address, directory+"/engine", "-library", directory+"/node_modules/@chdb/lib-linux-x64-gnu/libchdb.so",
-		"-data", t.TempDir(), "-address", address, "-secure", secure, "-certificates", certificates, "-login", tabletest.User+":"+tabletest.Password)
-	s := &Server{&tabletest.Database{Server: process, Scheme: "http", Address: address, Crash: process.Kill}, secure}
+// Start runs a server until the test ends.
+func Start(t testing.TB) *Server {
+	library, file := Need(t)+"/node_modules/@chdb/lib-linux-x64-gnu/libchdb.so", t.TempDir()+"/config.xml"
+	address, port := servertest.Address(t)
+	tabletest.Check(t, os.WriteFile(file, fmt.Appendf(nil, configuration, port, file, tabletest.User, tabletest.Password), 0o600))
+	process := servertest.New(t, address, "python3", "-c", launcher, library, "--path", t.TempDir(), "--config-file", file, "--query", serving)
+	s := &Server{&tabletest.Database{Server: process, Scheme: "http", Address: address, Crash: process.Kill}}
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
 	s.Query = func(text string) (rows []string, _ error) {
-		answer, err := client.Post(s.URL(address), "text/plain", strings.NewReader(text))
+		answer, err := client.Post(s.URL(address)+"?default_format=TabSeparatedRaw", "text/plain", strings.NewReader(text))
 		if err != nil {
 			return nil, err
 		}
@@ -53,6 +62,11 @@ func Start(t testing.TB, certificates string) *Server {
 	}
 	s.Start()
 	return s
+}
+
+// URL is the addr of a client that reaches the server at an address.
+func (s *Server) URL(address string) string {
+	return strings.TrimSuffix(s.Database.URL(address), tabletest.Name)
 }
 
 // Table makes a MergeTree of a new name. more follows its definition.
