@@ -164,14 +164,15 @@ func (s *sinkTest) refusal() {
 
 // puzzle repeats what is not settled, as an emitter does. No list of codes may let one record hold up the others for good.
 func (s *sinkTest) puzzle() {
-	left, failed := []string{"c", "d", s.peer.Puzzling, "e"}, []string(nil)
+	left, failed := messages("c", "d", s.peer.Puzzling, "e"), []string(nil)
 	for try := 0; len(left) > 0; try++ {
-		require.Less(s.t, try, 10, "%q are stuck", left)
-		sent := left
+		require.Less(s.t, try, 10, "%d records are stuck", len(left))
+		sent, outcomes := left, make([]error, len(left))
+		s.sink.Publish(s.t.Context(), sent, outcomes)
 		left = nil
-		for i, outcome := range s.publish(messages(sent...)) {
+		for i, outcome := range outcomes {
 			if connector.IsRecordError(outcome) {
-				failed = append(failed, sent[i])
+				failed = append(failed, string(sent[i].Payload))
 			} else if outcome != nil {
 				left = append(left, sent[i])
 			}

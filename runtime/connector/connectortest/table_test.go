@@ -2,6 +2,7 @@ package connectortest
 
 import (
 	"context"
+	"fmt"
 	"testing"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -21,22 +22,25 @@ import (
 )
 
 func (f fixtures) PostgresSink() SinkFixture {
-	return f.table(postgrestest.Start, postgres.Open, "payload::text::regconfig IS NULL", func(name string) revision.Sink { return &revision.PostgresSink{Table: name, MaxBatch: 16} })
+	const puzzle = "ALTER TABLE %s ADD CHECK (payload <> '(' OR payload::text::regconfig IS NULL)"
+	return f.table(postgrestest.Start, postgres.Open, puzzle, func(name string) revision.Sink { return &revision.PostgresSink{Table: name, MaxBatch: 16} })
 }
 
 func (f fixtures) MySQLSink() SinkFixture {
-	return f.table(mysqltest.Start, mysql.Open, "'a' REGEXP payload", func(name string) revision.Sink { return &revision.MySQLSink{Table: name, MaxBatch: 16} })
+	const puzzle = "CREATE TRIGGER %[1]s BEFORE INSERT ON %[1]s FOR EACH ROW IF NEW.payload = '(' THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1197; END IF"
+	return f.table(mysqltest.Start, mysql.Open, puzzle, func(name string) revision.Sink { return &revision.MySQLSink{Table: name, MaxBatch: 16} })
 }
 
 // table is the fixture of a sink with VALUES. Its cases share a server, which the first one starts while it runs
-// alone. Each has a table and a gate of its own. puzzle is a condition that cannot be computed for an open bracket.
+// alone. Each has a table and a gate of its own. The statement of puzzle makes the table %s stumble over an open bracket.
 func (f fixtures) table(start func(servertest.T) *tabletest.Database, open connector.SinkOpener, puzzle string, plan func(table string) revision.Sink) SinkFixture {
 	var database *tabletest.Database
 	return func(t *testing.T, _ string) SinkPeer {
 		if database == nil {
 			database = start(lasting{t, f.suite})
 		}
-		name, gate := database.Create(t, "place serial, payload varchar(10), CHECK (payload <> '(' OR "+puzzle+")"), tabletest.NewGate(t, database.Address)
+		name, gate := database.Create(t, "place serial, payload varchar(10)"), tabletest.NewGate(t, database.Address)
+		database.Must(t, fmt.Sprintf(puzzle, name))
 		return SinkPeer{
 			Server: gate, Refused: connector.Message{Payload: []byte("longer than ten")}, Refusal: failure.CodeRowRefused,
 			Puzzling: "(",
@@ -80,7 +84,7 @@ func (s asRows) Publish(ctx context.Context, messages []connector.Message, outco
 	}
 	columns, rows := []arrow.Array{texts.NewArray()}, make([]connector.Message, len(messages))
 	for i := range rows {
-		rows[i].Row = &connector.Row{Columns: columns, Index: int32(i)}
+		rows[i] = connector.Message{Identity: messages[i].Identify(), Row: &connector.Row{Columns: columns, Index: int32(i)}}
 	}
 	s.ConnectingSink.Publish(ctx, rows, outcomes)
 }
