@@ -16,6 +16,8 @@ const (
 	inboxBytes = 64 << 20
 	// overhead is what a message takes beside its payload.
 	overhead = 64
+	// keptMessages is the room that a queue keeps after a burst.
+	keptMessages = 32 << 10
 	// slabBytes is the memory that small payloads share.
 	slabBytes = 64 << 10
 )
@@ -56,7 +58,8 @@ type Inbox struct {
 	Interrupted func(err error, delay time.Duration)
 
 	mu      sync.Mutex
-	queue   []Message
+	queue   []Message // moves through array
+	array   []Message
 	bytes   int64
 	dropped uint64
 	wanted  int           // the length of the queue that the taker waits for; 0 when it does not wait
@@ -91,6 +94,9 @@ func (b *Inbox) Put(ctx context.Context, message Message) {
 	if message.Payload = b.copy(message.Payload); message.Topic != nil {
 		message.Topic = b.copy(message.Topic)
 	}
+	if len(b.queue) == cap(b.queue) {
+		b.makeRoom()
+	}
 	b.queue = append(b.queue, message)
 	b.bytes += weight(message)
 	if b.wanted > 0 && len(b.queue) >= b.wanted {
@@ -98,6 +104,17 @@ func (b *Inbox) Put(ctx context.Context, message Message) {
 		wake(b.filled)
 	}
 	b.mu.Unlock()
+}
+
+// makeRoom moves the queue to the front of its array. A new array for each round would cost a tenth of a fast graph's time.
+func (b *Inbox) makeRoom() {
+	wanted := 2*len(b.queue) + 16
+	if len(b.array) < wanted || len(b.array) > max(4*wanted, keptMessages) {
+		b.array = make([]Message, 2*wanted)
+	}
+	moved := b.array[:copy(b.array, b.queue)]
+	clear(b.queue)
+	b.queue = moved
 }
 
 // Oversize counts a message that was skipped for its size.
