@@ -335,6 +335,32 @@ func TestAStoredDefinitionKeepsWhatANewOneIsRefused(t *testing.T) {
 	}, texts)
 }
 
+func TestTopicsAreJudgedAndAwaitTheUpgrade(t *testing.T) {
+	reading := func(topics string) string {
+		return strings.Replace(sources["KAFKA"].with(), "t OFFSET BY DOMAIN", topics, 1)
+	}
+	for topics, want := range map[string]string{
+		"a, 'no name' OFFSET BY DOMAIN": "TOPIC may hold only", "a, b, a OFFSET BY DOMAIN": "TOPIC names 'a' twice",
+		"a, 'b*' OFFSET BY DOMAIN": "TOPIC may hold * only with OFFSET BY CONSUMER GROUP",
+	} {
+		require.Contains(t, strings.Join(said(reading(topics)), "\n"), want)
+	}
+	routing := func(sink string) string {
+		return strings.Replace(sinks[sink].with(), "INHERIT ALL", "INHERIT ALL INVOKE write_topic('a')", 1)
+	}
+	for script, waits := range map[string]bool{
+		reading("offset, topic OFFSET BY DOMAIN"): true, reading("'a*' OFFSET BY CONSUMER GROUP g"): true, reading("a OFFSET BY DOMAIN"): false,
+		routing("KAFKA"): true, routing("NATS"): true, routing("MQTT"): false,
+	} {
+		require.Empty(t, said(script))
+		empty, _ := registry.NewGraph("d", nil)
+		_, err := empty.Apply(statements(t, script), registry.Options{ContentCheck: clientcheck.Checker{Connectors: Checks()}, Upgrading: true})
+		if require.Equal(t, waits, err != nil, "%s: %v", script, err); waits {
+			require.ErrorContains(t, err, "cannot be used before every node of the cluster is upgraded")
+		}
+	}
+}
+
 func TestTwoSpellingsOfASettingThatDisagree(t *testing.T) {
 	kafka, web := sinks["KAFKA"], sinks["HTTP"]
 	mysql := func(query string) string { return sinks["MYSQL"].script("addr", "mysql://u@h/db?"+query) }

@@ -27,6 +27,8 @@ CREATE INGESTOR `+name+` FROM KAFKA c TOPIC `+source+` MODE NO_ACK PARALLEL ON Q
 	}{
 		"another name":       {owned, "j", owned, true},
 		"another topic":      {owned, "i", "b OFFSET BY DOMAIN", true},
+		"a further topic":    {owned, "i", "b, " + owned, false},
+		"from a pattern":     {"'*' OFFSET BY CONSUMER GROUP g", "i", owned, true},
 		"to a group":         {owned, "i", group, true},
 		"from a group":       {group, "i", owned, true},
 		"more instances":     {owned, "i", owned + " INSTANCES 2", false},
