@@ -97,7 +97,7 @@ func (s *source) follow(ctx context.Context, running *errgroup.Group) error {
 			s.Report(nil, 0)
 		}
 		s.MarkReady()
-		if impaired = err != nil; !impaired && !s.patterned || !clock.Sleep(ctx, delay) {
+		if impaired = err != nil; !impaired && !s.several || !clock.Sleep(ctx, delay) {
 			return nil
 		}
 	}
