@@ -159,7 +159,7 @@ func TestAGroupFollowsATopicThatIsMadeAnew(t *testing.T) {
 
 func TestOnlyAMovedStartMakesAHoleAGap(t *testing.T) {
 	var heard connectortest.Heard
-	p := newPartitions(connector.SourceConfig{Notices: heard.Notices()}, &revision.KafkaSource{}, "t")
+	p := newPartitions(connector.SourceConfig{Client: client(""), Notices: heard.Notices()}, &revision.KafkaSource{}, "t")
 	p.begin(0, -2)
 	for _, fetch := range [][2]int64{{3, 3}, {3, 9}, {20, 20}} { // a first start, compaction, retention
 		p.fetched([16]byte{}, fetch[0], []*kgo.Record{{Offset: fetch[1]}})

@@ -144,7 +144,7 @@ func TestMemberLeavesDuringAJoin(t *testing.T) {
 
 func TestPartitionOfAKilledMemberHoldsTheWatermark(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p, ends := newPartitions(connector.SourceConfig{}, &revision.KafkaSource{}, "t"), map[int32]int64{0: 10, 1: 10, 2: 10}
+		p, ends := newPartitions(connector.SourceConfig{Client: client("")}, &revision.KafkaSource{}, "t"), map[int32]int64{0: 10, 1: 10, 2: 10}
 		p.assign(&member{}, []int32{0})
 		p.begin(0, 10)
 		behind, _ := p.behind(nil, ends, map[int32]int64{1: 3, 2: 3})

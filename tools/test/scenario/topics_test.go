@@ -327,7 +327,8 @@ func TestAWatermarkWaitsForEveryTopic(t *testing.T) {
 			}
 			got := b.record("sums")
 			running := runPlant(t, p, fmt.Sprintf(`CREATE DOMAIN plant; USE plant; CREATE CLIENT log TYPE KAFKA CONFIG {%s, 'auto.offset.reset' = 'earliest'};
-				CREATE INGESTOR sensors FROM KAFKA log TOPIC %s MODE ACK PARALLEL MAX 8 DECODE JSON (id I64, at DATETIME) TIMESTAMP AT at INTO readings;
+				CREATE INGESTOR sensors FROM KAFKA log TOPIC %s MODE ACK PARALLEL MAX 8 ON QUIESCE SUSPEND
+					DECODE JSON (id I64, at DATETIME) TIMESTAMP AT at INTO readings;
 				CREATE WINDOW PROCESSOR tens FROM readings WIDTH 10s ALIGNED INTO sums SET least = min(id), counted = count(id);
 				CREATE EMITTER sums FROM sums TO KAFKA log TOPIC sums ENCODE JSON;`, b.config, source))
 			got.are(running, want...)
