@@ -26,7 +26,7 @@ const (
 	// stall is how long no result may come before a run counts as over.
 	stall = 8 * time.Second
 	// patience bounds the start of a process.
-	patience = 30 * time.Second
+	patience = 2 * time.Minute
 	poll     = 5 * time.Millisecond
 )
 

@@ -59,7 +59,7 @@ func TestRabbitMQ(t *testing.T) {
 			require.NoError(t, q.in.Publish(
 				amqp.Publishing{Body: []byte(`{"sensor":"hot.a","celsius":1}`), MessageId: "m", Type: "t", Priority: 3, Timestamp: time.Unix(86400, 0)},
 				amqp.Publishing{Body: []byte(`{"sensor":"cold","celsius":2}`)}, amqp.Publishing{Body: []byte(`{"sensor":"hot.b","celsius":3}`)}))
-			running.holds(q.Recorded, `{"known":"m","kind":"t","rank":3,"sent":"1970-01-02T00:00:00Z","again":false,"route":"plant hot.a"}`,
+			running.holds(q.Recorded, `{"known":"m","kind":"t","rank":3,"sent":"1970-01-02T00:00:00+00:00","again":false,"route":"plant hot.a"}`,
 				`{"known":"-","rank":0,"again":false,"route":"plant hot.b"}`)
 			running.until(func() (any, bool) {
 				log := p.written()

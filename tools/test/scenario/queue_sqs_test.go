@@ -28,9 +28,11 @@ func newSQSQueues(t *testing.T, moto sqstest.Moto, certificates string) sqsQueue
 func (q sqsQueues) Recorded() []string { return q.service.Bodies("alarms") }
 
 func (q sqsQueues) Send(_ string, payloads ...string) error {
-	for _, payload := range payloads {
-		q.service.Put("readings", connector.Message{Payload: []byte(payload)})
+	messages := make([]connector.Message, len(payloads))
+	for i, payload := range payloads {
+		messages[i].Payload = []byte(payload)
 	}
+	q.service.Put("readings", messages...)
 	return nil
 }
 

@@ -47,7 +47,7 @@ func (m Moto) Start(t testing.TB, certificates string, queues ...string) *Servic
 	if m == "" {
 		return s
 	}
-	s.moto = &account{t: t, url: "http://" + string(m), id: strconv.Itoa(1e11 + rand.IntN(9e11))}
+	s.moto = &account{t: t, url: "http://" + string(m), id: strconv.Itoa(1e11 + rand.IntN(9e11)), taken: map[string][]Entry{}}
 	for _, name := range queues {
 		attributes := object{"MaximumMessageSize": strconv.Itoa(Largest)}
 		if strings.HasSuffix(name, ".fifo") {
@@ -61,6 +61,7 @@ func (m Moto) Start(t testing.TB, certificates string, queues ...string) *Servic
 type account struct {
 	t       testing.TB
 	url, id string
+	taken   map[string][]Entry // belongs to the goroutine that calls Held
 }
 
 func (a *account) post(header http.Header, body []byte) (*http.Response, error) {
@@ -102,17 +103,17 @@ func (a *account) ask(operation, queue string, input object) (output struct{ Mes
 	return output
 }
 
-// take empties a queue.
-func (a *account) take(queue string) (entries []*Entry) {
+// take empties a queue, and returns all that it has taken from it so far.
+func (a *account) take(queue string) []Entry {
 	for {
 		var receipts []object
 		all := []string{"All"}
 		for i, m := range a.ask("ReceiveMessage", queue, object{"MaxNumberOfMessages": 10, "MessageAttributeNames": all, "AttributeNames": all}).Messages {
 			m.MessageBody, m.MessageGroupID = m.Body, m.Attributes.MessageGroupID
-			entries, receipts = append(entries, &m.Entry), append(receipts, object{"Id": strconv.Itoa(i), "ReceiptHandle": m.ReceiptHandle})
+			a.taken[queue], receipts = append(a.taken[queue], m.Entry), append(receipts, object{"Id": strconv.Itoa(i), "ReceiptHandle": m.ReceiptHandle})
 		}
 		if receipts == nil {
-			return entries
+			return a.taken[queue]
 		}
 		a.ask("DeleteMessageBatch", queue, object{"Entries": receipts})
 	}

@@ -54,7 +54,7 @@ type Call struct {
 // Service has the queues.
 type Service struct {
 	Address string
-	// moto has the queues, unless it is nil. queues then has what Held has taken from them.
+	// moto has the queues, unless it is nil.
 	moto *account
 
 	mu       sync.Mutex
@@ -92,21 +92,25 @@ func (s *Service) Refuse(code func(call *Call, entry *Entry) string) {
 
 // Put adds messages to a queue.
 func (s *Service) Put(queue string, messages ...connector.Message) {
-	for _, message := range messages {
+	var sent []object
+	for i, message := range messages {
 		entry := Entry{MessageBody: string(message.Payload), MessageAttributes: map[string]Attribute{}}
 		for _, header := range message.Headers {
 			entry.MessageAttributes[header.Name] = Attribute{DataType: "String", StringValue: header.Value}
 		}
-		s.Add(queue, entry)
+		if s.moto == nil {
+			s.Add(queue, entry)
+		} else {
+			sent = append(sent, object{"Id": strconv.Itoa(i), "MessageBody": entry.MessageBody, "MessageAttributes": entry.MessageAttributes})
+		}
+	}
+	for batch := range slices.Chunk(sent, 10) {
+		s.moto.ask("SendMessageBatch", queue, object{"Entries": batch})
 	}
 }
 
-// Add adds one message to a queue.
+// Add adds one message to a queue of the stand-in.
 func (s *Service) Add(queue string, entry Entry) {
-	if s.moto != nil {
-		s.moto.ask("SendMessage", queue, object{"MessageBody": entry.MessageBody, "MessageAttributes": entry.MessageAttributes})
-		return
-	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.queues[queue] = append(s.queues[queue], &entry)
@@ -114,11 +118,11 @@ func (s *Service) Add(queue string, entry Entry) {
 
 // Held returns what a queue has, hidden or not. It takes the messages of moto out of their queue.
 func (s *Service) Held(queue string) (entries []Entry) {
+	if s.moto != nil {
+		return s.moto.take(queue)
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.moto != nil {
-		s.queues[queue] = append(s.queues[queue], s.moto.take(queue)...)
-	}
 	for _, entry := range s.queues[queue] {
 		entries = append(entries, *entry)
 	}
