@@ -408,7 +408,7 @@ func TestCredentialsThatTheCatalogueHandsOut(t *testing.T) {
 		config.Client = cloud.Client(system, strings.Split(c.own, " ")...)
 		s = open(t, OpenIceberg, config)
 		part, wrong := s.rows(`[2]`), strings.ReplaceAll(c.config, "KEY", "wrong")
-		require.ErrorContains(t, s.commit(part), "comes without usable credentials from the catalogue: setting")
+		require.ErrorContains(t, s.commit(part), "comes without usable credentials from the catalogue: client 'c' needs the setting")
 		handOut(`"config":` + c.config)
 		expired.Store(2)
 		require.ErrorContains(t, s.commit(part), "ExpiredToken")
