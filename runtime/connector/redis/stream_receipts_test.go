@@ -46,13 +46,14 @@ func TestStateDropsNoEntryOfAGroupThatWentBackOrOfAnIDThatDoesNotFit(t *testing.
 	t.Parallel()
 	s, graph := redistest.New(t), &connectortest.Graph{}
 	ids := []string{"1-0", "1-2000000", "1-2000001", "2-0", "9000000000000000000-0", "9000000000000000001-0"}
-	for _, id := range ids {
-		s.Do("XADD", "in", id, "data", id)
-	}
 	consume(t, s, graph, time.Hour)
-	eventually(t, func() bool {
-		return len(graph.Records()) == len(ids) && graph.Positions()[0].Log.Committed.Load() > 1<<62
-	})
+	for i, id := range ids {
+		s.Do("XADD", "in", id, "data", id)
+		eventually(t, func() bool {
+			at := graph.Positions()
+			return len(at) > i && at[0].Log.Committed.Load() > at[i].Offset
+		})
+	}
 	s.Do("XGROUP", "SETID", "in", "g", "0")
 	expect(t, graph, append(ids, ids...)...)
 	require.Equal(t, graph.Records(), graph.Counted())

@@ -43,7 +43,7 @@ CREATE CLIENT results TYPE REDIS CONFIG {'addr' = 'redis://%s'};`
 
 // positionedSteps sum each second of a source. The copies keep its records open while their sink is silent.
 const positionedSteps = `
-CREATE INGESTOR %[1]s FROM %[2]s INSTANCES 2 MODE ACK PARALLEL MAX 32 DECODE JSON (id I64, at DATETIME) TIMESTAMP AT at INTO %[1]s;
+CREATE INGESTOR %[1]s FROM %[2]s INSTANCES 2 MODE ACK PARALLEL MAX 32 ON QUIESCE SUSPEND DECODE JSON (id I64, at DATETIME) TIMESTAMP AT at INTO %[1]s;
 CREATE WINDOW PROCESSOR %[1]s FROM %[1]s WIDTH 1s ALIGNED INTO %[1]s_sums SET origin = '%[1]s', least = min(id), counted = count(id), ids = sum(id);
 CREATE EMITTER %[1]s_sums FROM %[1]s_sums TO REDIS STREAM results KEY 'plant:alarms' ENCODE JSON;
 CREATE EMITTER %[1]s_copies FROM %[1]s TO REDIS STREAM slow KEY 'copies' KEEP LAST 100 ENCODE JSON;`
