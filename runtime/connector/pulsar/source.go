@@ -87,7 +87,12 @@ func (c *consumers) receive(ctx context.Context, instance int, inbox *pushed.Inb
 	}
 	subscribed()
 	acknowledge := func(ids []pulsar.MessageID) error {
-		return l.call(ctx, "an acknowledgement", func() error { return firstOf(consumer.AckIDList(ids)) })
+		for some := range slices.Chunk(ids, connector.GroupRecords) { // all of a commit may exceed the broker's largest frame
+			if err := l.call(ctx, "an acknowledgement", func() error { return firstOf(consumer.AckIDList(some)) }); err != nil {
+				return err
+			}
+		}
+		return nil
 	}
 	loans := c.loans[instance]
 	expected := repetitionsOf(loans.Open())

@@ -46,28 +46,11 @@ func clientAt(system, address string) string {
 // feeds has every source that acknowledges, by its name in the spec.
 var feeds = map[string]func(plant) feed{
 	"KAFKA": func(p plant) feed { return kafkaFeed(startCountingBrokers(p.t), "") },
-	"MQTT":  func(p plant) feed { return mqttFeed(p.t, "") },
-	"NATS JETSTREAM": func(p plant) feed {
-		address, port := servertest.Address(p.t)
-		j := &jetStreams{t: p.t, url: "nats://" + address}
-		servertest.New(p.t, address, servertest.Find(p.t, "nats-server"), "-a", "127.0.0.1", "-p", port, "-js", "-sd", p.t.TempDir()).Start()
-		require.NoError(p.t, j.do(func(ctx context.Context, js jetstream.JetStream) error {
-			_, err := js.CreateStream(ctx, jetstream.StreamConfig{Name: "IN", Subjects: []string{"in"}})
-			return err
-		}))
-		return feed{declared: clientAt("NATS", j.url), from: "NATS JETSTREAM source STREAM 'IN' CONSUMER nervix", send: func(rows []string) error {
-			return j.do(func(ctx context.Context, js jetstream.JetStream) (err error) {
-				for i := 0; i < len(rows) && err == nil; i++ {
-					if i%1000 == 999 || i == len(rows)-1 {
-						_, err = js.Publish(ctx, "in", []byte(rows[i]))
-					} else {
-						err = js.Conn().Publish("in", []byte(rows[i]))
-					}
-				}
-				return err
-			})
-		}}
+	"MQTT": func(p plant) feed {
+		b := mqtttest.New(p.t)
+		return feed{declared: clientAt("MQTT", b.URL()), from: "MQTT source TOPIC 'in'", send: func(rows []string) error { return b.Send("in", rows...) }}
 	},
+	"NATS JETSTREAM": func(p plant) feed { return jetStreamFeed(p, 0) },
 	"REDIS STREAM": func(p plant) feed {
 		s := redisStreams{redistest.New(p.t)}
 		return feed{declared: clientAt("REDIS", s.URL()), from: "REDIS STREAM source KEY 'plant:readings' GROUP nervix", send: func(rows []string) error { return s.Send("", rows...) }}
@@ -128,9 +111,30 @@ func kafkaFeed(log *countingBrokers, mode string) feed {
 	}
 }
 
-func mqttFeed(t *testing.T, query string, lines ...string) feed {
-	b := mqtttest.New(t, lines...)
-	return feed{declared: clientAt("MQTT", b.URL()+query), from: "MQTT source TOPIC 'in'", send: func(rows []string) error { return b.Send("in", rows...) }}
+// jetStreamFeed makes the consumer beforehand if that is to allow only some pending messages.
+func jetStreamFeed(p plant, pending int) feed {
+	address, port := servertest.Address(p.t)
+	j := &jetStreams{t: p.t, url: "nats://" + address}
+	servertest.New(p.t, address, servertest.Find(p.t, "nats-server"), "-a", "127.0.0.1", "-p", port, "-js", "-sd", p.t.TempDir()).Start()
+	require.NoError(p.t, j.do(func(ctx context.Context, js jetstream.JetStream) error {
+		_, err := js.CreateStream(ctx, jetstream.StreamConfig{Name: "IN", Subjects: []string{"in"}})
+		if err == nil && pending > 0 {
+			_, err = js.CreateConsumer(ctx, "IN", jetstream.ConsumerConfig{Durable: "nervix", AckPolicy: jetstream.AckExplicitPolicy, MaxAckPending: pending})
+		}
+		return err
+	}))
+	return feed{declared: clientAt("NATS", j.url), from: "NATS JETSTREAM source STREAM 'IN' CONSUMER nervix", send: func(rows []string) error {
+		return j.do(func(ctx context.Context, js jetstream.JetStream) (err error) {
+			for i := 0; i < len(rows) && err == nil; i++ {
+				if i%1000 == 999 || i == len(rows)-1 {
+					_, err = js.Publish(ctx, "in", []byte(rows[i]))
+				} else {
+					err = js.Conn().Publish("in", []byte(rows[i]))
+				}
+			}
+			return err
+		})
+	}}
 }
 
 // pairing is a stopped graph whose ingestor has subscribed once.
@@ -156,11 +160,12 @@ func startPairing(t *testing.T, source func(plant) feed) pairing {
 
 // pour lets records wait, and runs the graph with some emitters until a condition has held. Its STOP makes the last commit.
 func (p pairing) pour(rows []string, emitters string, await func()) {
+	p.cli("BEGIN;" + emitters + "COMMIT;")
 	sent := make(chan error, 1)
 	if !p.waits {
 		sent <- p.send(rows)
 	}
-	if p.cli(emitters + "START;"); p.waits {
+	if p.cli("START;"); p.waits {
 		go func() { sent <- p.send(rows) }()
 	}
 	await()
@@ -244,7 +249,7 @@ func TestACommitBeginsWhenASourceCanAdmitNoMore(t *testing.T) {
 	}{
 		"ACK SEQUENTIAL": {1, kafka("ACK SEQUENTIAL")},
 		"a MAX":          {300, kafka("ACK PARALLEL MAX 300")},
-		"a broker":       {50, func(p plant) feed { return mqttFeed(p.t, "', 'protocol_version' = '3.1.1", "max_inflight_messages 50") }},
+		"a broker":       {50, func(p plant) feed { return jetStreamFeed(p, 50) }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, rows := startPairing(t, test.source), idRows(0, 10*test.open)
