@@ -46,9 +46,9 @@ type Stream[Receipt any] struct {
 	mu       sync.Mutex
 	log      *ack.Log // nil before the first answer
 	standing Standing
-	// next follows the highest offset that was lent. Before inherited, a predecessor may have left open messages.
-	next, inherited int64
-	heard           time.Time
+	// first is where the log was opened, and next follows the highest offset that was lent. Before inherited, a predecessor may have left open messages.
+	first, next, inherited int64
+	heard                  time.Time
 	// silent fires when the server has not answered for long, which must not look like one that has nothing.
 	silent *time.Timer
 	// lapped ends the lap that lasts until the offset lap is done; nil without one.
@@ -97,6 +97,9 @@ func (s *Stream[Receipt]) Log() (log *ack.Log, next int64) {
 func (s *Stream[Receipt]) Lend(loans *Loans[Receipt], receipt Receipt, m Message) Message {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if m.Log == s.log && m.Offset < s.first {
+		m.Log = nil // a receipt of an earlier life has acknowledged it, and no state has seen it
+	}
 	if m.Log == s.log || m.Log == nil {
 		s.next = max(s.next, m.Offset+1)
 	}
@@ -137,7 +140,7 @@ func (s *Stream[Receipt]) Ask() (hear func(Standing)) {
 			fallthrough
 		case at.Floor < committed:
 			s.log.Open(at.Floor)
-			s.next, s.inherited, s.lapped = at.Floor, at.Floor, nil
+			s.first, s.next, s.inherited, s.lapped = at.Floor, at.Floor, at.Floor, nil
 			if at.Pending {
 				s.inherited = at.Next
 			}
