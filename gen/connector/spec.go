@@ -143,6 +143,11 @@ type Sink struct {
 	Construction string   `yaml:"construction"`
 }
 
+// Routes reports whether a row may choose its topic.
+func (s Sink) Routes() bool {
+	return slices.Contains(s.Writes, "write_topic") || slices.Contains(s.Writes, "write_routing_key")
+}
+
 // catalog is the whole spec.
 type catalog struct {
 	Forms   []Form

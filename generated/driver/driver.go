@@ -86,6 +86,8 @@ type Sink struct {
 	Headers bool
 	// Rows tells that the sink takes the columns of VALUES instead of payloads.
 	Rows bool
+	// Routes tells that a row may choose its topic.
+	Routes bool
 }
 
 // SourceUse is a source as one plan uses it.
@@ -369,7 +371,7 @@ func (uses) VisitClientSource(p *revision.ClientSource) SourceUse {
 	return SourceUse{Source: &clientSource}
 }
 
-var kafkaSink = Sink{Name: "KAFKA", Headers: true, Rows: false, Modes: []string{"NO_ACK", "ACK"}}
+var kafkaSink = Sink{Name: "KAFKA", Headers: true, Rows: false, Routes: true, Modes: []string{"NO_ACK", "ACK"}}
 
 // VisitKafkaSink describes a sink.
 func (uses) VisitKafkaSink(p *revision.KafkaSink) SinkUse {
@@ -383,7 +385,7 @@ func (uses) VisitPulsarSink(p *revision.PulsarSink) SinkUse {
 	return SinkUse{Sink: &pulsarSink, Client: &p.Client}
 }
 
-var rabbitMQSink = Sink{Name: "RABBITMQ", Headers: true, Rows: false, Modes: []string{"NO_ACK", "ACK"}}
+var rabbitMQSink = Sink{Name: "RABBITMQ", Headers: true, Rows: false, Routes: true, Modes: []string{"NO_ACK", "ACK"}}
 
 // VisitRabbitMQSink describes a sink.
 func (uses) VisitRabbitMQSink(p *revision.RabbitMQSink) SinkUse {
@@ -404,14 +406,14 @@ func (uses) VisitRedisStreamSink(p *revision.RedisStreamSink) SinkUse {
 	return SinkUse{Sink: &redisStreamSink, Client: &p.Client}
 }
 
-var mQTTSink = Sink{Name: "MQTT", Headers: false, Rows: false, Modes: []string{"QOS 0", "QOS 1 ACK", "QOS 2 ACK"}}
+var mQTTSink = Sink{Name: "MQTT", Headers: false, Rows: false, Routes: true, Modes: []string{"QOS 0", "QOS 1 ACK", "QOS 2 ACK"}}
 
 // VisitMQTTSink describes a sink.
 func (uses) VisitMQTTSink(p *revision.MQTTSink) SinkUse {
 	return SinkUse{Sink: &mQTTSink, Client: &p.Client}
 }
 
-var natsSink = Sink{Name: "NATS", Headers: true, Rows: false, Modes: []string{"NO_ACK", "JETSTREAM ACK"}}
+var natsSink = Sink{Name: "NATS", Headers: true, Rows: false, Routes: true, Modes: []string{"NO_ACK", "JETSTREAM ACK"}}
 
 // VisitNatsSink describes a sink.
 func (uses) VisitNatsSink(p *revision.NatsSink) SinkUse {

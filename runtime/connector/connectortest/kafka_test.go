@@ -40,6 +40,10 @@ func (fixtures) KafkaSink() SinkFixture {
 			Obstruct: func() func() {
 				return b.cluster.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.Produce}, Topic: "t", Err: kerr.TopicAuthorizationFailed, Count: -1}).Remove
 			},
+			Divert: func() string {
+				topic = "other"
+				return "t"
+			},
 			Misname: func() string {
 				topic = "none"
 				return "topic 'none' does not exist"

@@ -50,7 +50,7 @@ func (fixtures) MQTTSink() SinkFixture {
 		lines := []string{"max_packet_size 4096", "upgrade_outgoing_qos true"}
 		b := mqtttest.New(t, lines...)
 		b.Record("out")
-		old := false
+		old, topic := false, "out"
 		restart := func(more ...string) {
 			b.Stop()
 			b.Configure(append(more, lines...)...)
@@ -66,10 +66,14 @@ func (fixtures) MQTTSink() SinkFixture {
 				restart("acl_file "+rights, "allow_anonymous "+strconv.FormatBool(!old))
 				return func() { restart() }
 			},
+			Divert: func() string {
+				topic = "other"
+				return "out"
+			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
 				old = config.Delivery.Mode == revision.AckModeSequential
 				config.Client = mqttClient(b, old)
-				config.Sink = &revision.MQTTSink{Topic: "out", QoS: mode[len("QOS ")] - '0'}
+				config.Sink = &revision.MQTTSink{Topic: topic, QoS: mode[len("QOS ")] - '0'}
 				return mqtt.System().OpenSink(t.Context(), config)
 			},
 		}

@@ -63,6 +63,14 @@ func (fixtures) NatsSink() SinkFixture {
 				limit(1)
 				return func() { limit(-1) }
 			},
+			Divert: func() string {
+				js := b.connect()
+				defer js.Conn().Close()
+				subject = "other"
+				_, err := js.CreateStream(t.Context(), jetstream.StreamConfig{Name: subject})
+				require.NoError(t, err)
+				return "out"
+			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
 				config.Client, config.Sink = b.client(), &revision.NatsSink{Subject: subject}
 				return nats.System().OpenSink(t.Context(), config)

@@ -58,6 +58,10 @@ func (f fixtures) RabbitMQSink() SinkFixture {
 				queue.Delete()
 				return func() { queue.Declare() }
 			},
+			Divert: func() string {
+				name = rabbit[f.suite].Queue(t, nil).Name
+				return queue.Name
+			},
 			Misname: func() string {
 				name = "none"
 				return "queue 'none' does not exist"

@@ -36,6 +36,8 @@ type SinkPeer struct {
 	// Misname lets Open name a queue, topic, table or bucket that does not exist, and returns a part of the failure. It is nil
 	// where a sink cannot look for one.
 	Misname func() (text string)
+	// Divert lets Open name another topic that exists, and returns the one that Received reads. Only a sink that routes needs it.
+	Divert func() (topic string)
 	// LastHeader is that of SourcePeer.
 	LastHeader bool
 }
@@ -50,6 +52,9 @@ func conformSink(t *testing.T, declared *driver.Sink, fixture SinkFixture) {
 	}
 	if declared.Headers {
 		cases["passes headers"] = (*sinkTest).headers
+	}
+	if declared.Routes {
+		cases["a row chooses its topic"] = (*sinkTest).routes
 	}
 	for _, mode := range declared.Modes {
 		acks := []revision.AckMode{revision.AckModeNoAck}
@@ -148,6 +153,19 @@ func (s *sinkTest) headers() {
 	s.expect("with", "without")
 	got := s.peer.Received()
 	requireHeaded(s.t, got[0].Headers, got[1].Headers, s.peer.LastHeader)
+}
+
+// routes also gives one row a topic that no system allows.
+func (s *sinkTest) routes() {
+	topic, list := s.peer.Divert(), messages("a", "own", "invalid", "b")
+	s.open()
+	for i, to := range map[int]string{0: topic, 2: strings.Repeat("# ", 200), 3: topic} {
+		list[i].Attributes = &connector.Attributes{Topic: to, HasTopic: true}
+	}
+	outcomes := s.publish(list)
+	require.NoError(s.t, errors.Join(outcomes[0], outcomes[1], outcomes[3]))
+	require.True(s.t, connector.IsRecordError(outcomes[2]), "%v", outcomes[2])
+	s.expect("a", "b")
 }
 
 func (s *sinkTest) refusal() {

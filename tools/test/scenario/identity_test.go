@@ -22,6 +22,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"nervix/generated/connector"
 	"nervix/runtime/connector/lake/laketest"
 	"nervix/runtime/connector/sqs/sqstest"
 )
@@ -255,6 +256,15 @@ func TestClientsLogInAsTheirHost(t *testing.T) {
 				"sqs " + host.amazon + "-as-nervix-plant-x/us-east-1/sqs", "kafka " + host.amazon + "/eu-west-1/kafka-cluster", "kafka auth=Bearer oidc",
 			}, c.logins.all())
 		})
+	}
+}
+
+func TestEachClientThatCanBorrowTheHostIsTried(t *testing.T) {
+	graph := strings.Join(newClouds(t).graph(), "")
+	for _, system := range slices.Sorted(maps.Keys(connector.Names)) {
+		if slices.Contains(connector.Names[system], "host_identity") {
+			require.Contains(t, graph, " TYPE "+system.String()+" CONFIG {'host_identity'")
+		}
 	}
 }
 
