@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -24,7 +25,9 @@ import (
 	"nervix/runtime/net/certificate/certificatetest"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("github.com/apache/pulsar-client-go/pulsar.(*chunkedMsgCtxMap).discardChunkIfExpire"))
+}
 
 var parallel = revision.Delivery{Mode: revision.AckModeParallel, Window: 8, AckTimeout: int64(connectortest.Patience)}
 
@@ -121,50 +124,80 @@ func TestASilentBrokerConfirmsNothingAndNoAckCountsItsLoss(t *testing.T) {
 	require.EqualValues(t, 2, unconfirmed.config.Notices.List()[0].Records)
 }
 
-// The damaged batch takes more permits than a consumer has.
-func TestWhatTheLibrarySkipsIsToldAndStopsNothing(t *testing.T) {
-	b := pulsartest.Start(t, "")
-	b.Set(pulsartest.Policy{Partitions: 2})
-	client := clientOf("pulsar://" + b.Address)
-	settings, err := newBroker(client, nil)
+// produce sends numbered payloads with the library's own producer. An odd count goes to the second partition.
+func produce(t *testing.T, b *pulsartest.Broker, options pulsar.ProducerOptions, count int, payload string) (sent []string) {
+	settings, err := newBroker(clientOf("pulsar://"+b.Address), nil)
 	require.NoError(t, err)
 	l, err := settings.connect(t.Context(), nil)
 	require.NoError(t, err)
 	defer l.close()
-	produce := func(options pulsar.ProducerOptions, count int, payload string) (sent []string) {
-		options.Topic, options.SendTimeout, options.BatchingMaxPublishDelay = "t", -1, time.Hour
-		options.MessageRouter = func(*pulsar.ProducerMessage, pulsar.TopicMetadata) int { return count % 2 }
-		foreign, err := l.CreateProducer(options)
-		require.NoError(t, err)
-		for i := range count {
-			sent = append(sent, payload+strconv.Itoa(i))
-			foreign.SendAsync(t.Context(), &pulsar.ProducerMessage{Payload: []byte(sent[i])}, func(pulsar.MessageID, *pulsar.ProducerMessage, error) {})
-		}
-		require.NoError(t, foreign.FlushWithCtx(t.Context()))
-		return sent
+	options.Topic, options.SendTimeout, options.BatchingMaxPublishDelay = "t", -1, time.Hour
+	options.MessageRouter = func(*pulsar.ProducerMessage, pulsar.TopicMetadata) int { return count % 2 }
+	foreign, err := l.CreateProducer(options)
+	require.NoError(t, err)
+	for i := range count {
+		sent = append(sent, payload+strconv.Itoa(i))
+		foreign.SendAsync(t.Context(), &pulsar.ProducerMessage{Payload: []byte(sent[i])}, func(pulsar.MessageID, *pulsar.ProducerMessage, error) {})
 	}
-	produce(pulsar.ProducerOptions{}, 20, "damaged")
-	b.Damage("t-partition-0", 0)
-	produce(pulsar.ProducerOptions{DisableBatching: true, Encryption: &pulsar.ProducerEncryptionInfo{KeyReader: secrecy{}, MessageCrypto: secrecy{}, Keys: []string{"k"}}}, 11, "secret")
-	sent := slices.Concat(produce(pulsar.ProducerOptions{CompressionType: pulsar.LZ4, BatchingMaxMessages: 5}, 40, ""), produce(pulsar.ProducerOptions{}, 3, "plain"))
+	require.NoError(t, foreign.FlushWithCtx(t.Context()))
+	return sent
+}
 
-	graph, notices := &connectortest.Graph{Acknowledged: true}, connector.NewNotices(func(connector.Notice) {})
+// consume runs a source until a condition holds, and returns its notices.
+func consume(t *testing.T, b *pulsartest.Broker, graph *connectortest.Graph, until func(notices string) bool) string {
+	notices := connector.NewNotices(func(connector.Notice) {})
 	source, err := OpenSource(t.Context(), connector.SourceConfig{
-		Client: client, Source: &revision.PulsarSource{Topic: "t", Subscription: "s", Instances: 1}, Delivery: parallel, Notices: notices,
+		Client: clientOf("pulsar://" + b.Address), Source: &revision.PulsarSource{Topic: "t", Subscription: "s", Instances: 1}, Delivery: parallel, Notices: notices,
 	})
 	require.NoError(t, err)
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error)
 	go func() { ended <- source.Run(ctx, graph) }()
-	require.Eventually(t, func() bool {
+	require.Eventually(t, func() bool { return until(fmt.Sprint(notices.List())) }, connectortest.Patience, 5*time.Millisecond)
+	stop()
+	require.NoError(t, <-ended)
+	return fmt.Sprint(notices.List())
+}
+
+// The damaged batch takes more permits than a consumer has.
+func TestWhatTheLibrarySkipsIsToldAndStopsNothing(t *testing.T) {
+	b, graph := pulsartest.Start(t, ""), &connectortest.Graph{Acknowledged: true}
+	b.Set(pulsartest.Policy{Partitions: 2})
+	produce(t, b, pulsar.ProducerOptions{}, 20, "damaged")
+	b.Damage("t-partition-0", 0)
+	produce(t, b, pulsar.ProducerOptions{DisableBatching: true, Encryption: &pulsar.ProducerEncryptionInfo{KeyReader: secrecy{}, MessageCrypto: secrecy{}, Keys: []string{"k"}}}, 11, "secret")
+	sent := slices.Concat(produce(t, b, pulsar.ProducerOptions{CompressionType: pulsar.LZ4, BatchingMaxMessages: 5}, 40, ""), produce(t, b, pulsar.ProducerOptions{}, 3, "plain"))
+	notices := consume(t, b, graph, func(string) bool {
 		first, _ := b.Subscription("t-partition-0", "s")
 		second, _ := b.Subscription("t-partition-1", "s")
 		return first == 0 && second == 11
-	}, connectortest.Patience, 5*time.Millisecond)
-	stop()
-	require.NoError(t, <-ended)
+	})
 	require.ElementsMatch(t, sent, graph.Records())
-	require.Regexp(t, "wrong checksum.*encrypted|encrypted.*wrong checksum", fmt.Sprint(notices.List()))
+	require.Regexp(t, "wrong checksum.*encrypted|encrypted.*wrong checksum", notices)
+}
+
+func TestChunkedMessagesOutlastAStall(t *testing.T) {
+	defer func(life, stall time.Duration) { chunkLife, longestStall = life, stall }(chunkLife, longestStall)
+	require.Less(t, longestStall, chunkLife)
+	b, resumed := pulsartest.Start(t, ""), make(chan struct{})
+	graph := &connectortest.Graph{Acknowledged: true, Outcome: func(string, int) (<-chan struct{}, error) { return resumed, nil }}
+	sent := produce(t, b, pulsar.ProducerOptions{DisableBatching: true, EnableChunking: true, ChunkMaxMessageSize: 4}, 60, "3 chunks ")
+	longestStall = 200 * time.Millisecond
+	resume := sync.OnceFunc(func() { close(resumed) })
+	notices := consume(t, b, graph, func(string) bool {
+		if len(graph.Backoffs()) > 0 { // the stall has ended the connection
+			resume()
+		}
+		backlog, _ := b.Subscription("t", "s")
+		return backlog == 0
+	})
+	require.Equal(t, sent, graph.Records())
+	require.NotContains(t, notices, "chunks")
+
+	produce(t, b, pulsar.ProducerOptions{DisableBatching: true, EnableChunking: true, ChunkMaxMessageSize: 4}, 1, "3 chunks ")
+	b.Truncate("t")
+	chunkLife = time.Millisecond
+	consume(t, b, graph, func(notices string) bool { return strings.Contains(notices, "the chunks of a message did not arrive") })
 }
 
 // secrecy marks messages as encrypted.

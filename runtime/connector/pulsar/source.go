@@ -22,8 +22,9 @@ import (
 const mostPrefetched = 256
 
 // chunkLife is how long the library keeps the chunks of an incomplete message. Then it acknowledges them. The time cannot
-// be endless, because each chunked message has a goroutine for that long.
-const chunkLife = time.Hour
+// be endless, because each chunked message has a goroutine for that long. So an instance that has had no room for
+// longestStall connects again, since its permits may have ended within such a message. Tests shorten both.
+var chunkLife, longestStall = time.Hour, 30 * time.Minute
 
 var errStalled = errors.New("the graph has taken no message for a long time, so the broker gets the open ones back")
 
@@ -106,7 +107,7 @@ func (c *consumers) receive(ctx context.Context, instance int, inbox *pushed.Inb
 		if loans.Room() > 0 {
 			arrivals = consumer.Chan()
 		} else {
-			stalled = time.After(chunkLife / 2) // The permits may have ended within a chunked message.
+			stalled = time.After(longestStall)
 		}
 		select {
 		case <-stalled:

@@ -112,6 +112,14 @@ func (b *Broker) Damage(name string, number int) {
 	entry[len(entry)-1]++
 }
 
+// Truncate removes the last entry, which no consumer has had.
+func (b *Broker) Truncate(name string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	t := b.topic(name)
+	t.entries = t.entries[:len(t.entries)-1]
+}
+
 // Messages returns all that a topic has had.
 func (b *Broker) Messages(name string) (messages []connector.Message) {
 	b.mu.Lock()
