@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"strings"
 	"sync"
 	"time"
 
@@ -40,7 +41,7 @@ func openFolder(settings connector.Settings, below location.Location, folders []
 	if !filepath.IsAbs(c.Path) {
 		return nil, settings.Invalid("path", "must be absolute")
 	}
-	for _, given := range folders {
+	for _, given := range separated(folders) {
 		allowed, err := filepath.Abs(given)
 		if err != nil || given == "" {
 			continue
@@ -50,6 +51,18 @@ func openFolder(settings connector.Settings, below location.Location, folders []
 		}
 	}
 	return nil, settings.Invalid("path", "lies within no folder that the server's --sink-folders allows")
+}
+
+// separated splits lists at their commas, unless the comma belongs to the name of a folder that exists.
+func separated(lists []string) (folders []string) {
+	for _, list := range lists {
+		if _, err := os.Stat(list); err == nil {
+			folders = append(folders, list)
+		} else {
+			folders = append(folders, strings.Split(list, ",")...)
+		}
+	}
+	return folders
 }
 
 func (*folder) Close() {}

@@ -32,6 +32,11 @@ func TestAFolderMustBeAllowed(t *testing.T) {
 	require.ErrorContains(t, err, "--sink-folders")
 	_, err = openPath("lake", allowed)
 	require.ErrorContains(t, err, "must be absolute")
+	_, err = openPath(allowed, other+","+allowed)
+	require.NoError(t, err)
+	require.NoError(t, os.Mkdir(other+",old", 0o700))
+	_, err = openPath(other, other+",old")
+	require.ErrorContains(t, err, "--sink-folders")
 
 	require.NoError(t, os.Symlink(other, filepath.Join(allowed, "out")))
 	for _, path := range []string{allowed, allowed + "/out", allowed + "/missing"} {
