@@ -73,13 +73,14 @@ func NewStrays(own string, timeout time.Duration) *Strays {
 // Judge looks at the records of one try. It turns an outcome that holds a failure.InvalidTopic into a RecordError where the
 // row is to blame. works asks the system about a topic, without writing to it.
 func (s *Strays) Judge(count int, record func(i int) (topic string, outcome *error), works func(topic string) bool) {
-	now, asked, sound := time.Now(), false, false
+	now, asked, sound, cleared := time.Now(), false, false, ""
 	for i := range count {
 		topic, outcome := record(i)
 		if *outcome == nil {
-			if topic != s.last {
-				s.last = topic
+			s.last = topic
+			if len(s.since) > 0 && topic != cleared {
 				delete(s.since, topic)
+				cleared = topic
 			}
 			continue
 		}
