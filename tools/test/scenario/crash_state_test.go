@@ -22,6 +22,7 @@ import (
 
 // countingGraph sums orders twice: by the minute behind a deduplicator, and in windows of 30 behind a correlator and a
 // reorderer. The orders and the windows each have a second consumer on a broker that fails.
+// The fake broker does not answer a member that it drops during a rebalance, so rebalances have a short limit.
 const countingGraph = `BEGIN;
 CREATE SCHEMA row (id I64, tenant I64, at DATETIME);
 CREATE WIRE JSON SCHEMA wire MODE STRICT (id INTEGER, tenant INTEGER, at STRING);
@@ -32,7 +33,7 @@ CREATE CODEC total_json FROM WIRE JSON SCHEMA total_wire TO SCHEMA total;
 CREATE SCHEMA tenant (tenant I64);
 CREATE BRANCH by_tenant SCHEMA tenant TTL 1h;
 CREATE CLIENT log TYPE KAFKA CONFIG {'bootstrap.servers' = '$LOG', 'auto.offset.reset' = 'earliest', 'fetch.wait.max.ms' = '20',
-    'session.timeout.ms' = '400', 'heartbeat.interval.ms' = '100'};
+    'session.timeout.ms' = '400', 'heartbeat.interval.ms' = '100', 'max.poll.interval.ms' = '3000'};
 CREATE CLIENT failing TYPE KAFKA CONFIG {'bootstrap.servers' = '$FAILING'};
 CREATE RELAY orders SCHEMA row BRANCHED BY by_tenant;
 CREATE RELAY payments SCHEMA row BRANCHED BY by_tenant;

@@ -35,7 +35,7 @@ var positionedSources = map[string]string{
 }
 
 const positionedGraph = `CREATE DOMAIN plant; USE plant;
-CREATE CLIENT log TYPE KAFKA CONFIG {'bootstrap.servers' = '%s', 'auto.offset.reset' = 'earliest', 'session.timeout.ms' = '1000', 'heartbeat.interval.ms' = '200'};
+CREATE CLIENT log TYPE KAFKA CONFIG {'bootstrap.servers' = '%s', 'auto.offset.reset' = 'earliest', 'session.timeout.ms' = '1000', 'heartbeat.interval.ms' = '200', 'max.poll.interval.ms' = '3000'};
 CREATE CLIENT bus TYPE NATS CONFIG {'addr' = 'nats://%s'};
 CREATE CLIENT cache TYPE REDIS CONFIG {'addr' = 'redis://%s'};
 CREATE CLIENT slow TYPE REDIS CONFIG {'addr' = 'redis://%s'};
