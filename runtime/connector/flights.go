@@ -14,6 +14,8 @@ import (
 type Flights struct {
 	// Most bounds the open records, where the system does.
 	Most int
+	// Longest is the age at which an open attempt is hurried; 0 for never.
+	Longest time.Duration
 
 	window  *ack.Window
 	group   int
@@ -58,6 +60,9 @@ func (f *Flights) Add(ctx context.Context, attempt Attempt) {
 	go func() {
 		defer end()
 		defer close(landed)
+		if f.Longest > 0 {
+			defer time.AfterFunc(f.Longest, f.window.Hurry).Stop()
+		}
 		_ = Settle(ctx, attempt, f.timeout) // it fails only without an attempt
 	}()
 }

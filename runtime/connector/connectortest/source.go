@@ -286,7 +286,7 @@ func (s *sourceTest) failed() {
 func (s *sourceTest) deferred() {
 	commit := make(chan struct{})
 	s.config.Window, s.graph.Outcome = &ack.Window{}, func(record string, before int) (<-chan struct{}, error) {
-		return commit, map[bool]error{true: ErrFailed}[record == "1" && before == 0]
+		return commit, map[bool]error{true: ErrFailed}[record == "0" && before == 0]
 	}
 	s.config.Window.Expect(time.Minute)
 	s.start()
@@ -295,7 +295,9 @@ func (s *sourceTest) deferred() {
 		s.expect(numbers(n + 1)...)
 	}
 	close(commit)
-	s.expect("0", "1", "1")
+	s.expect("0", "1", "0")
+	s.send("2")
+	s.expect("0", "1", "0", "2") // the failure has doubled no other record
 }
 
 // stall leaves the first delivery of a record without an outcome.

@@ -39,6 +39,8 @@ type Message struct {
 	Offset, Written int64
 	// Kept tells that the system delivers the message again unless it is acknowledged.
 	Kept bool
+	// done tells that the message has succeeded, and waits for an earlier one before it is acknowledged.
+	done bool
 }
 
 // Acknowledger is a connection that takes acknowledgements.

@@ -26,7 +26,7 @@ type instance struct {
 	// room and wait bound the records of the next admission, and the wait for them.
 	room int
 	wait time.Duration
-	// open are the messages that have left the queue and have not succeeded, and bytes their size. The first sent are in flights.
+	// open are the messages that have left the queue and are not acknowledged, and bytes their size. The first sent are in flights or done.
 	open  []Message
 	bytes atomic.Int64
 	sent  int
@@ -51,7 +51,8 @@ func newInstance(s *source, l *link, n int, admission connector.Admission) *inst
 	}
 	i.queue = connector.NewHoldback[Message](i, s.config.Quiesce, s.subscription.Instances, s.config.Backlog)
 	i.flights, i.backoff = connector.NewFlights(s.config.Delivery, s.config.Window), connector.NewBackoff(s.config.Delivery.Retry)
-	i.flights.Most, i.throttles, i.confirmed = OpenLimit, s.subscription.Throttles, time.Now().UnixNano()
+	i.flights.Most, i.flights.Longest = OpenLimit, s.subscription.LongestOpen
+	i.throttles, i.confirmed = s.subscription.Throttles, time.Now().UnixNano()
 	_, i.wait = connector.GroupBounds(s.config.Delivery)
 	return i
 }
@@ -61,7 +62,10 @@ func (i *instance) run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer func() {
 		cancel()
-		_ = i.land(true) // what has failed stays open
+		_ = i.land(true) // what has failed stays open, and a successor gets all from there on
+		for n := range i.open {
+			i.open[n].done = false
+		}
 		i.inbox.restore(append(i.open, i.queue.Rest()...))
 	}()
 	for {
@@ -155,8 +159,10 @@ func (i *instance) Offer(ctx context.Context, messages []Message) error {
 		if err := i.settle(ctx, all); err != nil {
 			return err
 		}
-		err := i.launch(ctx, messages, i.admission.Admit)
+		group := messages[:min(i.room, len(messages))]
+		err := i.launch(ctx, group, i.admission.Admit)
 		if err == nil {
+			i.sent += len(group)
 			i.open = append(i.open, messages...)
 			i.bytes.Add(weigh(messages))
 		}
@@ -175,15 +181,12 @@ func (i *instance) succeed() {
 	}
 }
 
-// launch admits as many of the messages as there is room for.
-func (i *instance) launch(ctx context.Context, messages []Message, admit func(context.Context, connector.Payloads) (connector.Attempt, error)) error {
-	group := messages[:min(i.room, len(messages))]
+func (i *instance) launch(ctx context.Context, group []Message, admit func(context.Context, connector.Payloads) (connector.Attempt, error)) error {
 	attempt, err := admit(ctx, i.payloads(group))
 	if clear(i.offered.Records); err != nil {
 		return err
 	}
 	i.flights.Add(ctx, attempt)
-	i.sent += len(group)
 	last := newest(group)
 	if loans, is := last.From.(interface{ pass(uint64) }); is && i.config.Window.Elastic() {
 		loans.pass(last.Number)
@@ -202,7 +205,7 @@ func (i *instance) settle(ctx context.Context, all bool) error {
 		switch i.room = min(i.flights.Room(), connector.GroupRecords); {
 		case i.room == 0 || ctx.Err() != nil:
 		case i.sent < len(i.open):
-			if err := i.launch(ctx, i.open[i.sent:], i.admitSuspended); err != nil {
+			if err := i.resend(ctx); err != nil {
 				return err
 			}
 		case !all || len(i.open) == 0:
@@ -212,16 +215,41 @@ func (i *instance) settle(ctx context.Context, all bool) error {
 	return context.Cause(ctx)
 }
 
-// land acknowledges what has succeeded, as Flights.Land finds it. Acknowledgements keep the order of arrival, so all is
-// sent again from the first failed record on.
-func (i *instance) land(all bool) (failed error) {
-	good := 0
-	i.flights.Land(all, func(err error) {
-		if failed = cmp.Or(failed, err); failed == nil {
-			good++
+// resend admits as many of the open messages that are neither done nor on their way as there is room for.
+func (i *instance) resend(ctx context.Context) error {
+	var group []Message
+	end := i.sent
+	for ; end < len(i.open) && len(group) < i.room; end++ {
+		if !i.open[end].done {
+			group = append(group, i.open[end])
 		}
+	}
+	if len(group) > 0 {
+		if err := i.launch(ctx, group, i.admitSuspended); err != nil {
+			return err
+		}
+	}
+	i.sent = end
+	return nil
+}
+
+// land takes outcomes as Flights.Land finds them. Acknowledgements keep the order of arrival, so they end before the first
+// failed record. Only the failed records are sent again.
+func (i *instance) land(all bool) (failed error) {
+	next := 0
+	i.flights.Land(all, func(err error) {
+		for i.open[next].done {
+			next++
+		}
+		i.open[next].done, failed = err == nil, cmp.Or(failed, err)
+		next++
 	})
-	if i.sent -= good; failed != nil {
+	good := 0
+	for good < len(i.open) && i.open[good].done {
+		good++
+	}
+	i.sent = max(i.sent-good, 0)
+	if failed != nil {
 		i.sent = 0
 	}
 	if good == 0 {

@@ -141,6 +141,7 @@ func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 			return
 		}
 		if !since.IsZero() {
+			l.hurry()
 			if !subscription.Keeps {
 				backlog.Away()
 			}
@@ -158,6 +159,13 @@ func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 			return
 		}
 	}
+}
+
+// hurry keeps the messages of a lost connection from waiting for a commit: the next connection may wait for them.
+func (l *link) hurry() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.owner.config.Window.Hurry()
 }
 
 // leave runs one of the leavers until it is done. The source delivers without it, so its failure is only a warning.

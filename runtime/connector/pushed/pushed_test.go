@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -13,6 +14,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
 )
@@ -183,10 +185,42 @@ func TestAcknowledgementsStopBeforeAFailedRecord(t *testing.T) {
 	}}
 	s.start(graph)
 	s.send(true, "a", "b", "c")
-	expect(t, graph, "a", "b", "c", "b", "c")
+	expect(t, graph, "a", "b", "c", "b")
 	require.EqualValues(t, 1, s.acknowledged.Load())
 	close(second)
 	eventually(t, func() bool { return s.acknowledged.Load() == 3 })
+	expect(t, graph, "a", "b", "c", "b")
+}
+
+func TestNoMessageWaitsForACommitUntilItsSystemTakesItBack(t *testing.T) {
+	for _, lost := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			s, window, root := newSystem(t), &ack.Window{}, ack.NewRoot(1, nil)
+			s.config.Delivery = revision.Delivery{Mode: revision.AckModeParallel, Window: 3, AckTimeout: int64(24 * time.Hour)}
+			s.config.Window, s.subscription.LongestOpen = window, 10*time.Minute
+			connection, cut := context.WithCancel(t.Context())
+			defer cut()
+			s.subscription.Receive = func(ctx context.Context, n int, inbox *Inbox, subscribed func()) error {
+				if connection.Err() == nil {
+					ctx = connection
+				}
+				return s.receive(ctx, n, inbox, subscribed)
+			}
+			window.Expect(time.Hour)
+			window.Add(root, 1)
+			s.start(&connectortest.Graph{Acknowledged: true, Outcome: func(string, int) (<-chan struct{}, error) { return make(chan struct{}), nil }})
+			s.send(true, "a")
+			time.Sleep(9 * time.Minute)
+			require.False(t, ack.Records(root).Hurried())
+			if lost {
+				cut()
+			} else {
+				time.Sleep(time.Minute)
+			}
+			time.Sleep(time.Second)
+			require.True(t, ack.Records(root).Hurried())
+		})
+	}
 }
 
 func TestOneInstanceThatWorksHidesNoOther(t *testing.T) {

@@ -28,6 +28,8 @@ type Subscription struct {
 	Lossy bool
 	// Throttles tells that the system may stop sending at a number of open messages, which it does not tell.
 	Throttles bool
+	// LongestOpen is how long a message may wait for a commit, well below the time after which the system takes it back; 0 for no bound.
+	LongestOpen time.Duration
 	// Retry spaces the attempts; the zero value keeps the delays short. A *connector.Postponed lengthens one.
 	Retry revision.Retry
 	// Startup bounds how long the start of the source waits for a first attempt; 0 waits for its end.

@@ -53,6 +53,7 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	return pushed.NewSource(config, pushed.Subscription{
 		Instances: int(plan.Instances), Keeps: true, Throttles: config.Delivery.Mode == revision.AckModeParallel, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
 		Key: subscription{plan.Queue, plan.Instances, c.prefetch(), config.Headers, config.Metadata}, Receive: c.receive,
+		LongestOpen: 10 * time.Minute, // The broker's consumer_timeout is 30 minutes by default.
 	}), nil
 }
 
