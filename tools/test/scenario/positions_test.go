@@ -178,7 +178,7 @@ func TestARestoreTellsOfAStreamThatWasReadOn(t *testing.T) {
 			add := func(count, retained int) {
 				for range count {
 					sent++
-					r.Do("XADD", "plant:readings", sent, "data", fmt.Sprintf(`{"id":%d}`, sent))
+					r.Do("XADD", "plant:readings", sent, "id", sent) // a plain field, whose text fills a number
 					require.NoError(t, j.Send("", fmt.Sprintf(`{"id":%d}`, sent)))
 				}
 				running.shows("WINDOW PROCESSOR tens", fmt.Sprint(`.*retained_rows: `, retained, `\b`))
