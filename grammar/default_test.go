@@ -94,17 +94,17 @@ func rendered(t *testing.T, text string) string {
 
 func TestNoDefaultLosesRecordsOrChangesOtherModels(t *testing.T) {
 	for text, code := range map[string]failure.Code{
-		"CREATE INGESTOR i FROM MQTT m TOPIC t QOS 0 DECODE USING c INTO r":         failure.CodeInvalidClause,
-		"CREATE INGESTOR i FROM MQTT m TOPIC t SESSION CLEAN DECODE USING c INTO r": failure.CodeSyntax,
-		"CREATE INGESTOR i FROM KAFKA k TOPIC t DECODE USING c INTO r":              failure.CodeSyntax,
-		"CREATE EMITTER e FROM r TO NATS n SUBJECT s ENCODE JSON":                   failure.CodeSyntax,
-		"CREATE DEDUPLICATOR d FROM r DEDUPLICATE ON a INTO q":                      failure.CodeSyntax,
-		"CREATE BRANCH b (a I64)": failure.CodeSyntax,
+		"CREATE INGESTOR i FROM MQTT m TOPIC t QOS 0 DECODE USING c INTO r":                                     failure.CodeInvalidClause,
+		"CREATE INGESTOR i FROM MQTT m TOPIC t SESSION CLEAN DECODE USING c INTO r":                             failure.CodeSyntax,
+		"CREATE INGESTOR i FROM KAFKA k TOPIC t DECODE USING c INTO r":                                          failure.CodeSyntax,
+		"CREATE EMITTER e FROM r TO NATS n SUBJECT s ENCODE JSON":                                               failure.CodeSyntax,
+		"CREATE DEDUPLICATOR d FROM r DEDUPLICATE ON a INTO q":                                                  failure.CodeSyntax,
+		"CREATE BRANCH b (a I64)":                                                                               failure.CodeSyntax,
 		"CREATE INGESTOR i FROM ENDPOINT '/x' DECODE JSON (cardNumber STRING SENSITIVE, body JSON REST) INTO r": failure.CodeInvalidClause,
-		"ALTER JUNCTION j ADD ROUTE INTO r":                                                           failure.CodeSyntax,
-		"ALTER INGESTOR i SET FROM ENDPOINT '/x'":                                                     failure.CodeSyntax,
-		"CREATE INGESTOR i FROM ENDPOINT '/x' DECODE JSON (a DATETIME AS EPOCH AS EPOCH_MS) INTO r":   failure.CodeInvalidClause,
-		"CREATE HASH MAP h KEY a FROM RESOURCE f PATH 'f.jsonl' DECODE JSON (a I64, b I64, a STRING)": failure.CodeInvalidClause,
+		"ALTER JUNCTION j ADD ROUTE INTO r":                                                                     failure.CodeSyntax,
+		"ALTER INGESTOR i SET FROM ENDPOINT '/x'":                                                               failure.CodeSyntax,
+		"CREATE INGESTOR i FROM ENDPOINT '/x' DECODE JSON (a DATETIME AS EPOCH AS EPOCH_MS) INTO r":             failure.CodeInvalidClause,
+		"CREATE HASH MAP h KEY a FROM RESOURCE f PATH 'f.jsonl' DECODE JSON (a I64, b I64, a STRING)":           failure.CodeInvalidClause,
 	} {
 		_, err := grammar.Parse(text)
 		require.ErrorIs(t, err, code, text)

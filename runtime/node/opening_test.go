@@ -57,6 +57,7 @@ func (*partitioned) Ready() <-chan struct{} { return nil }
 func (s *partitioned) Assignment() map[string]*connector.Assignment {
 	return map[string]*connector.Assignment{"t": &s.assignment}
 }
+
 func (*partitioned) Run(ctx context.Context, _ connector.Admission) error {
 	<-ctx.Done()
 	return nil

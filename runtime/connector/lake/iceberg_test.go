@@ -271,8 +271,12 @@ func TestManifestsAreMergedAsTheTableSays(t *testing.T) {
 		version, want   int
 		property, value string
 	}{
-		{1, 2, mergeCount, "4"}, {2, 2, mergeCount, "4"}, {3, 2, mergeCount, "4"}, {2, 6, mergeCount, "7"},
-		{2, 6, "commit.manifest-merge.enabled", "false"}, {2, 6, "commit.manifest.target-size-bytes", "1"},
+		{1, 2, mergeCount, "4"},
+		{2, 2, mergeCount, "4"},
+		{3, 2, mergeCount, "4"},
+		{2, 6, mergeCount, "7"},
+		{2, 6, "commit.manifest-merge.enabled", "false"},
+		{2, 6, "commit.manifest.target-size-bytes", "1"},
 	} {
 		cloud, s := openTable(t, laketest.Table{
 			Name: "d.t", Version: c.version, Properties: map[string]string{mergeCount: "4", c.property: c.value},

@@ -167,11 +167,19 @@ func (c *consumer) message(delivery *amqp.Delivery, t *tags) pushed.Message {
 // metadataOf leaves out the properties that are empty: AMQP's libraries do not tell them from missing ones.
 func metadataOf(d *amqp.Delivery) *connector.Position {
 	return &connector.Position{Partition: connector.NoPartition, Time: d.Timestamp, Properties: slices.DeleteFunc([]connector.Header{
-		{Name: "exchange", Value: d.Exchange}, {Name: "routing_key", Value: d.RoutingKey},
-		{Name: "redelivered", Value: strconv.FormatBool(d.Redelivered)}, {Name: "priority", Value: strconv.Itoa(int(d.Priority))},
-		{Name: "message_id", Value: d.MessageId}, {Name: "correlation_id", Value: d.CorrelationId}, {Name: "reply_to", Value: d.ReplyTo},
-		{Name: "type", Value: d.Type}, {Name: "content_type", Value: d.ContentType}, {Name: "content_encoding", Value: d.ContentEncoding},
-		{Name: "expiration", Value: d.Expiration}, {Name: "user_id", Value: d.UserId}, {Name: "app_id", Value: d.AppId},
+		{Name: "exchange", Value: d.Exchange},
+		{Name: "routing_key", Value: d.RoutingKey},
+		{Name: "redelivered", Value: strconv.FormatBool(d.Redelivered)},
+		{Name: "priority", Value: strconv.Itoa(int(d.Priority))},
+		{Name: "message_id", Value: d.MessageId},
+		{Name: "correlation_id", Value: d.CorrelationId},
+		{Name: "reply_to", Value: d.ReplyTo},
+		{Name: "type", Value: d.Type},
+		{Name: "content_type", Value: d.ContentType},
+		{Name: "content_encoding", Value: d.ContentEncoding},
+		{Name: "expiration", Value: d.Expiration},
+		{Name: "user_id", Value: d.UserId},
+		{Name: "app_id", Value: d.AppId},
 	}, func(p connector.Header) bool { return p.Value == "" })}
 }
 

@@ -77,7 +77,7 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	}
 	return pushed.NewSource(config, pushed.Subscription{
 		Instances: len(receivers), Keeps: true, Throttles: config.Delivery.Mode == revision.AckModeParallel, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
-		Key: subscription{plan.Queue, plan.Instances, pushed.MostLoans(config.Delivery), config.Headers},
+		Key:         subscription{plan.Queue, plan.Instances, pushed.MostLoans(config.Delivery), config.Headers},
 		LongestOpen: 6 * time.Hour, // SQS hides a message for 12 hours at most.
 		Receive: func(ctx context.Context, instance int, inbox *pushed.Inbox, subscribed func()) error {
 			return receivers[instance].receive(ctx, inbox, sync.OnceFunc(subscribed))

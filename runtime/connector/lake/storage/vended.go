@@ -25,9 +25,15 @@ type grant struct {
 // handedOut pairs the properties of a catalogue with settings. No other is taken, because some name files or the identity of the host.
 var handedOut = map[string][][2]string{
 	"S3": {
-		{"s3.access-key-id", "access_key_id"}, {"s3.secret-access-key", "secret_access_key"}, {"s3.session-token", "session_token"},
-		{"client.region", "region"}, {"s3.region", "region"}, {"s3.endpoint", "endpoint"}, {"s3.path-style-access", "path_style_access"},
-		{"s3.sse.type", "sse.type"}, {"s3.sse.key", "sse.key"},
+		{"s3.access-key-id", "access_key_id"},
+		{"s3.secret-access-key", "secret_access_key"},
+		{"s3.session-token", "session_token"},
+		{"client.region", "region"},
+		{"s3.region", "region"},
+		{"s3.endpoint", "endpoint"},
+		{"s3.path-style-access", "path_style_access"},
+		{"s3.sse.type", "sse.type"},
+		{"s3.sse.key", "sse.key"},
 	},
 	"GCS":        {{"gcs.oauth2.token", "token"}, {"gcs.service.host", "endpoint"}},
 	"AZURE_BLOB": {{"adls.sas-token", "sas_token"}},
