@@ -10,6 +10,9 @@ import (
 // countDigits bounds the length of a count.
 const countDigits = 10
 
+// likelyCount is the largest number that is taken for a count whatever follows it. A Unix time is larger.
+const likelyCount = 1 << 26
+
 var (
 	errOversize = errors.New("a message is too large")
 	errNoCount  = errors.New("a message does not begin with its length")
@@ -26,6 +29,8 @@ type frames struct {
 	buffer []byte
 	at     int   // where the next frame begins
 	err    error // of from
+	// counts and lines tell which kinds of frame have come.
+	counts, lines bool
 }
 
 // next returns a message, which is valid until the next call and may be empty. One that is too large is skipped, with
@@ -40,13 +45,16 @@ func (f *frames) next() ([]byte, error) {
 	}
 	if f.framing != delimited {
 		if size, is := f.count(); is {
+			f.counts = true
 			return f.take(size)
 		}
 	}
 	if f.framing == counted && len(trim(f.rest()[:1])) > 0 { // some senders put a line end behind a counted message
 		return nil, errNoCount
 	}
-	return f.line()
+	message, err := f.line()
+	f.lines = f.lines || len(message) > 0
+	return message, err
 }
 
 func (f *frames) rest() []byte { return f.buffer[f.at:] }
@@ -65,11 +73,16 @@ func (f *frames) has(count int) bool {
 	return len(f.rest()) >= count
 }
 
-// count takes the digits and the blank that begin a counted frame.
+// count takes the digits and the blank that begin a counted frame. A line of text may begin so too, and would swallow the
+// lines behind it. Where that is likely, a priority must follow.
 func (f *frames) count() (size int64, is bool) {
 	for n := 0; n <= countDigits && f.has(n+1); n++ {
 		switch c := f.rest()[n]; {
 		case c == ' ' && n > 0:
+			doubtful := f.framing == detected && !f.counts && (f.lines || size > likelyCount)
+			if doubtful && (!f.has(n+2) || f.rest()[n+1] != '<') {
+				return 0, false
+			}
 			f.at += n + 1
 			return size, true
 		case c-'0' > 9 || c == '0' && n == 0:

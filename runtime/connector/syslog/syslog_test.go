@@ -54,6 +54,8 @@ func TestFrames(t *testing.T) {
 		{"9 123456789<1>123456\n12345678\r\n1 a", detected, "!|!|12345678|a|EOF"},
 		{strings.Repeat("x", 100_000) + "\na\n", detected, "!|a|EOF"},
 		{"9999999999 a", detected, "!|EOF"},
+		{"<1>a\n404 no\n<1>b\n4 <1>c", detected, "<1>a|404 no|<1>b|<1>c|EOF"},
+		{"1767605400 \n<1>a\n", detected, "!|<1>a|EOF"},
 		{"5 ab", detected, errCut.Error()},
 		{"404 no\n", delimited, "404 no|EOF"},
 		{"1 a\n1 b<1>c\n", counted, "a|b|" + errNoCount.Error()},
