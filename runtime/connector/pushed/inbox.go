@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"nervix/runtime/ack"
@@ -58,6 +59,8 @@ type Inbox struct {
 	slab    []byte // belongs to Put
 	// Interrupted tells of a lost connection that Receive makes again by itself, and then calls subscribed once more.
 	Interrupted func(err error, delay time.Duration)
+
+	window atomic.Pointer[ack.Window] // of the latest source
 
 	mu      sync.Mutex
 	queue   []Message // moves through array
@@ -118,6 +121,9 @@ func (b *Inbox) makeRoom() {
 	clear(b.queue)
 	b.queue = moved
 }
+
+// Elastic reports whether the source may have OpenLimit messages open. A change of the graph can change that at any time.
+func (b *Inbox) Elastic() bool { return b.window.Load().Elastic() }
 
 // Oversize counts a message that was skipped for its size.
 func (b *Inbox) Oversize() { b.backlog.Drop(1, connector.DropOversize) }

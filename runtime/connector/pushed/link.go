@@ -62,6 +62,7 @@ func newLink(ctx context.Context, owner *source) *link {
 			}
 		}
 		l.inboxes = append(l.inboxes, newInbox(owner.inboxBytes, owner.config.Backlog, overrun))
+		l.inboxes[n].window.Store(owner.config.Window)
 	}
 	l.uncount = owner.config.Holding.Watch(l.holds)
 	l.tried.Add(count)
@@ -84,6 +85,9 @@ func (l *link) adopt(owner *source) {
 	l.owner, l.uncount = owner, owner.config.Holding.Watch(l.holds)
 	if l.stream != nil {
 		l.stream.serve(owner.config.Progress)
+	}
+	for _, inbox := range l.inboxes {
+		inbox.window.Store(owner.config.Window)
 	}
 	clear(l.faults[len(l.inboxes):])
 	l.report(fault{})
@@ -141,7 +145,7 @@ func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 			return
 		}
 		if !since.IsZero() {
-			l.hurry()
+			l.inboxes[n].window.Load().Hurry() // The next connection may wait for the open messages.
 			if !subscription.Keeps {
 				backlog.Away()
 			}
@@ -159,13 +163,6 @@ func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 			return
 		}
 	}
-}
-
-// hurry keeps the messages of a lost connection from waiting for a commit: the next connection may wait for them.
-func (l *link) hurry() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.owner.config.Window.Hurry()
 }
 
 // leave runs one of the leavers until it is done. The source delivers without it, so its failure is only a warning.

@@ -39,14 +39,6 @@ func MostLoans(delivery revision.Delivery) int {
 	return min(2*group, OpenLimit)
 }
 
-// MostOpen returns the limit of open messages that a subscription asks its system for.
-func MostOpen(config connector.SourceConfig) int {
-	if config.Window.Elastic() {
-		return OpenLimit
-	}
-	return MostLoans(config.Delivery)
-}
-
 // Room returns how many more may be lent.
 func (l *Loans[Receipt]) Room() int {
 	l.mu.Lock()

@@ -52,17 +52,50 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	c := &consumer{dialer: d, config: config, queue: plan.Queue, latest: make([]*tags, plan.Instances)}
 	return pushed.NewSource(config, pushed.Subscription{
 		Instances: int(plan.Instances), Keeps: true, Throttles: config.Delivery.Mode == revision.AckModeParallel, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
-		Key: subscription{plan.Queue, plan.Instances, c.prefetch(), config.Headers, config.Metadata}, Receive: c.receive,
+		Key: subscription{plan.Queue, plan.Instances, c.prefetch(false), config.Headers, config.Metadata}, Receive: c.receive,
 		LongestOpen: 10 * time.Minute, // The broker's consumer_timeout is 30 minutes by default.
 	}), nil
 }
 
-func (c *consumer) prefetch() int {
-	if c.config.Delivery.Mode != revision.AckModeParallel {
+func (c *consumer) prefetch(elastic bool) int {
+	switch {
+	case c.config.Delivery.Mode != revision.AckModeParallel:
 		return 1
+	case elastic:
+		return pushed.OpenLimit
 	}
-	return pushed.MostOpen(c.config)
+	return pushed.MostLoans(c.config.Delivery)
 }
+
+// feed is the consumer of one channel.
+type feed struct {
+	prefetch   int
+	deliveries <-chan amqp.Delivery
+	// former are the last deliveries of the consumer that this one has replaced.
+	former []amqp.Delivery
+}
+
+// subscribe starts a consumer, and then cancels the one before: a consumer keeps its prefetch, and a queue may end with its last one.
+func (f *feed) subscribe(l *line, queue string, prefetch int) error {
+	before := *f
+	f.prefetch = prefetch
+	err := l.Qos(prefetch, 0, false)
+	if err == nil {
+		f.deliveries, err = l.Consume(queue, consumerTag(prefetch), false, false, false, false, nil)
+	}
+	if err != nil || before.deliveries == nil {
+		return err
+	}
+	if err := l.Cancel(consumerTag(before.prefetch), false); err != nil {
+		return err
+	}
+	for delivery := range before.deliveries {
+		f.former = append(f.former, delivery)
+	}
+	return nil
+}
+
+func consumerTag(prefetch int) string { return "nervix-prefetch-" + strconv.Itoa(prefetch) }
 
 // tags are those of the deliveries of one channel. It implements pushed.Acknowledger.
 type tags struct {
@@ -95,11 +128,9 @@ func (c *consumer) receive(ctx context.Context, instance int, inbox *pushed.Inbo
 			return context.Cause(ctx)
 		}
 	}
-	var deliveries <-chan amqp.Delivery
+	var f feed
 	l, err := c.dial(ctx, fmt.Sprintf("nervix %s.%s %d", c.config.Domain, c.config.Ingestor, instance), func(l *line) (err error) {
-		if err = l.Qos(c.prefetch(), 0, false); err == nil {
-			deliveries, err = l.Consume(c.queue, "", false, false, false, false, nil)
-		}
+		err = f.subscribe(l, c.queue, c.prefetch(inbox.Elastic()))
 		if refusal, is := errors.AsType[*amqp.Error](err); is && refusal.Code == amqp.NotFound {
 			c.missQueue()
 		}
@@ -114,17 +145,33 @@ func (c *consumer) receive(ctx context.Context, instance int, inbox *pushed.Inbo
 	c.consumed.Store(true)
 	subscribed()
 	for {
-		select {
-		case delivery, open := <-deliveries:
-			if !open {
-				return c.ended(l)
+		var delivery amqp.Delivery
+		open := len(f.former) > 0 && f.former[0].DeliveryTag == t.delivered+1
+		if open {
+			delivery, f.former = f.former[0], f.former[1:]
+		} else {
+			select {
+			case delivery, open = <-f.deliveries:
+			case <-ctx.Done():
+				return context.Cause(ctx)
 			}
-			t.delivered = delivery.DeliveryTag
-			l.wire.gate.Lock()
-			inbox.Put(ctx, c.message(&delivery, t))
-			l.wire.gate.Unlock()
-		case <-ctx.Done():
-			return context.Cause(ctx)
+		}
+		if !open {
+			return c.ended(l)
+		}
+		if delivery.DeliveryTag != t.delivered+1 { // the next acknowledgement would cover what the library has dropped
+			return &failure.BrokerProtocol{Protocol: "AMQP", Reason: "a delivery has come for a consumer that was cancelled"}
+		}
+		t.delivered = delivery.DeliveryTag
+		l.wire.gate.Lock()
+		inbox.Put(ctx, c.message(&delivery, t))
+		l.wire.gate.Unlock()
+		if wanted := c.prefetch(inbox.Elastic()); wanted != f.prefetch && len(f.former) == 0 {
+			stop := context.AfterFunc(ctx, l.cut)
+			err := f.subscribe(l, c.queue, wanted)
+			if stop(); err != nil {
+				return explain("the subscription", err)
+			}
 		}
 	}
 }
