@@ -147,6 +147,13 @@ func (g *Graph) MostInFlight() int {
 	return g.most
 }
 
+// InFlight returns how many records have no outcome yet.
+func (g *Graph) InFlight() int {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.inFlight
+}
+
 // State returns the last error given to Unready.
 func (g *Graph) State() error {
 	g.mu.Lock()

@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"sync"
@@ -27,13 +28,14 @@ import (
 const (
 	// poll is how long a receive waits for messages. A stop awaits its end, because a cancelled one hides what it would have brought.
 	poll = 2 * time.Second
-	// hidden is how long a message stays so after a receive or an extension.
-	hidden = 30 * time.Second
+	// hidden is how long a message stays so after a receive or an extension. With more than crowd open messages an extension
+	// gives hiddenLong, because a round of extensions then takes seconds. Each is renewed after a third of its time.
+	hidden, hiddenLong, crowd = 30 * time.Second, 3 * time.Minute, 4096
 	// tending is the longest wait of a deletion for further ones.
 	tending = time.Second
 	// mostCalls bounds the deletions or extensions under way. It serves pushed.OpenLimit messages in time at 20 ms a call.
 	mostCalls = 16
-	// farewell bounds what a receiver still does at its end.
+	// farewell bounds what a receiver still does at its end. Each deletion begins it anew, or a large commit would come again.
 	farewell = poll + 3*time.Second
 )
 
@@ -52,12 +54,14 @@ type receiver struct {
 	// consumed tells that the queue was there, and that no gap has told of its end. All instances share it.
 	consumed *atomic.Bool
 	loans    *pushed.Loans[*receipt]
+	// deleted is told of each call that has deleted messages; it may be nil.
+	deleted func()
 }
 
-// receipt is that of one message. handle is nil once it is deleted.
+// receipt is that of one message. handle is nil once it is deleted. due is when the message needs an extension.
 type receipt struct {
-	handle  *string
-	renewed time.Time
+	handle *string
+	due    time.Time
 }
 
 // OpenSource opens the source of FROM SQS.
@@ -91,7 +95,14 @@ func (r *receiver) receive(ctx context.Context, inbox *pushed.Inbox, works func(
 	defer r.transport.CloseIdleConnections()
 	lasting, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
-	defer context.AfterFunc(ctx, func() { time.AfterFunc(farewell, cancel) })()
+	overdue := time.AfterFunc(math.MaxInt64, cancel)
+	defer overdue.Stop()
+	r.deleted = func() {
+		if ctx.Err() != nil {
+			overdue.Reset(farewell)
+		}
+	}
+	defer context.AfterFunc(ctx, r.deleted)()
 	if r.url == nil {
 		if err = r.find(ctx); err == nil {
 			works()
@@ -169,7 +180,7 @@ func (r *receiver) fetch(lasting, ctx context.Context, inbox *pushed.Inbox) erro
 		if r.config.Headers {
 			message.Headers = headersOf(received.MessageAttributes)
 		}
-		inbox.Put(ctx, r.loans.Lend(&receipt{received.ReceiptHandle, asked}, message))
+		inbox.Put(ctx, r.loans.Lend(&receipt{received.ReceiptHandle, asked.Add(hidden / 3)}, message))
 	}
 	return nil
 }
@@ -189,8 +200,12 @@ func headersOf(attributes map[string]types.MessageAttributeValue) []connector.He
 // tend deletes what has succeeded, and keeps the rest hidden.
 func (r *receiver) tend(ctx context.Context) error {
 	err := r.delete(ctx)
-	due := slices.DeleteFunc(slices.Clone(r.loans.Open()), func(m *receipt) bool { return time.Since(m.renewed) < hidden/3 })
-	return cmp.Or(err, r.hide(ctx, due, hidden))
+	open, now, duration := r.loans.Open(), time.Now(), hidden
+	if len(open) > crowd {
+		duration = hiddenLong
+	}
+	due := slices.DeleteFunc(slices.Clone(open), func(m *receipt) bool { return m.due.After(now) })
+	return cmp.Or(err, r.hide(ctx, due, duration))
 }
 
 // inBatches gives the receipts that are not deleted to calls, of which several are under way.
@@ -226,6 +241,9 @@ func (r *receiver) delete(ctx context.Context) error {
 			for _, m := range batch {
 				m.handle = nil
 			}
+			if r.deleted != nil {
+				r.deleted()
+			}
 			return nil
 		})
 	})
@@ -244,7 +262,7 @@ func (r *receiver) hide(ctx context.Context, receipts []*receipt, duration time.
 			return err
 		}
 		for _, m := range batch {
-			m.renewed = now
+			m.due = now.Add(duration / 3)
 		}
 		return nil
 	})

@@ -3,6 +3,7 @@ package sqs
 import (
 	"context"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -14,7 +15,9 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/connectortest"
 	"nervix/runtime/connector/pushed"
 	"nervix/runtime/connector/sqs/sqstest"
 )
@@ -182,4 +185,33 @@ func TestOpenMessagesStayHiddenAndAFailedDeletionIsRepeated(t *testing.T) {
 	require.ElementsMatch(t, []int{10, 10, 5, 5}, sizes(s, "DeleteMessageBatch"))
 	require.ElementsMatch(t, []int{10, 5}, sizes(s, "ChangeMessageVisibilityBatch"))
 	require.Equal(t, 30, s.Calls("ChangeMessageVisibilityBatch")[0].Entries[1].VisibilityTimeout)
+}
+
+func TestAStopDeletesAllOfALargeCommit(t *testing.T) {
+	const count, delay = crowd + 4, farewell * mostEntries * 3 / 2 / crowd
+	s, committed := sqstest.Start(t, "", "q"), make(chan struct{})
+	s.Put("q", texts(slices.Repeat([]string{"a"}, count)...)...)
+	s.Refuse(func(call *sqstest.Call, entry *sqstest.Entry) string {
+		if entry == nil && call.Operation == "DeleteMessageBatch" {
+			time.Sleep(delay) // the service takes one call at a time
+		}
+		return ""
+	})
+	graph := &connectortest.Graph{Acknowledged: true, Outcome: func(string, int) (<-chan struct{}, error) { return committed, nil }}
+	window := &ack.Window{Free: func() int64 { return 1 << 30 }}
+	window.Expect(time.Hour)
+	source, err := OpenSource(t.Context(), connector.SourceConfig{
+		Client: clientOf(s), Source: &revision.SQSSource{Queue: "q", Instances: 1}, Window: window,
+		Delivery: revision.Delivery{Mode: revision.AckModeParallel, Window: ack.ElasticWindow, AckTimeout: int64(time.Hour)},
+	})
+	require.NoError(t, err)
+	ctx, stop := context.WithCancel(t.Context())
+	ended := make(chan error)
+	go func() { ended <- source.Run(ctx, graph) }()
+	require.Eventually(t, func() bool { return len(graph.Records()) == count }, connectortest.Patience, 10*time.Millisecond)
+	close(committed)
+	require.Eventually(t, func() bool { return graph.InFlight() == 0 && len(s.Calls("DeleteMessageBatch")) > 0 }, connectortest.Patience, 10*time.Millisecond)
+	stop()
+	require.NoError(t, <-ended)
+	require.Zero(t, len(s.Held("q")))
 }

@@ -59,6 +59,7 @@ type Service struct {
 
 	mu       sync.Mutex
 	queues   map[string][]*Entry
+	handles  map[string]*Entry
 	receipts int
 	calls    []Call
 	refuse   func(call *Call, entry *Entry) string
@@ -66,7 +67,7 @@ type Service struct {
 
 // Start serves some queues until the test ends; with TLS if there is a directory with tls.crt and tls.key.
 func Start(t testing.TB, certificates string, queues ...string) *Service {
-	s := &Service{queues: map[string][]*Entry{}}
+	s := &Service{queues: map[string][]*Entry{}, handles: map[string]*Entry{}}
 	for _, name := range queues {
 		s.queues[name] = nil
 	}
@@ -113,7 +114,7 @@ func (s *Service) Put(queue string, messages ...connector.Message) {
 func (s *Service) Add(queue string, entry Entry) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.queues[queue] = append(s.queues[queue], &entry)
+	s.queues[queue], s.handles[entry.ReceiptHandle] = append(s.queues[queue], &entry), &entry
 }
 
 // Held returns what a queue has, hidden or not. It takes the messages of moto out of their queue.
@@ -226,14 +227,17 @@ func (s *Service) refusal(call *Call, entry *Entry) string {
 }
 
 func (s *Service) apply(queue, operation string, entry Entry) (answer object, code string) {
-	at := slices.IndexFunc(s.queues[queue], func(held *Entry) bool { return held.ReceiptHandle == entry.ReceiptHandle })
+	held := s.handles[entry.ReceiptHandle]
 	switch {
-	case operation != "SendMessage" && at < 0:
+	case operation != "SendMessage" && (held == nil || held.ReceiptHandle != entry.ReceiptHandle):
 		return nil, "ReceiptHandleIsInvalid"
 	case operation == "DeleteMessage":
-		s.queues[queue] = slices.Delete(s.queues[queue], at, at+1)
+		delete(s.handles, entry.ReceiptHandle)
+		if at := slices.Index(s.queues[queue], held); at >= 0 {
+			s.queues[queue] = slices.Delete(s.queues[queue], at, at+1)
+		}
 	case operation == "ChangeMessageVisibility":
-		s.queues[queue][at].due = time.Now().Add(time.Duration(entry.VisibilityTimeout) * time.Second)
+		held.due = time.Now().Add(time.Duration(entry.VisibilityTimeout) * time.Second)
 	case len(entry.MessageBody) > Largest:
 		return nil, "InvalidParameterValue"
 	default:
@@ -244,10 +248,12 @@ func (s *Service) apply(queue, operation string, entry Entry) (answer object, co
 
 func (s *Service) receive(queue string, call *Call) object {
 	var messages []object
+	now := time.Now()
 	for _, entry := range s.queues[queue] {
-		if len(messages) < call.MaxNumberOfMessages && !entry.due.After(time.Now()) {
+		if len(messages) < call.MaxNumberOfMessages && !entry.due.After(now) {
 			s.receipts++
-			entry.ReceiptHandle, entry.due = strconv.Itoa(s.receipts), time.Now().Add(time.Duration(call.VisibilityTimeout)*time.Second)
+			entry.ReceiptHandle, entry.due = strconv.Itoa(s.receipts), now.Add(time.Duration(call.VisibilityTimeout)*time.Second)
+			s.handles[entry.ReceiptHandle] = entry
 			message := object{"MessageId": "m", "Body": entry.MessageBody, "MD5OfBody": digest(entry.MessageBody), "ReceiptHandle": entry.ReceiptHandle}
 			if slices.Contains(call.MessageAttributeNames, "All") {
 				message["MessageAttributes"] = entry.MessageAttributes
