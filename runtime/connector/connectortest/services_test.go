@@ -74,6 +74,7 @@ func (fixtures) SentrySink() SinkFixture {
 			switch lines := bytes.SplitN(body, []byte("\n"), 3); {
 			case s.deploying.Load():
 				w.WriteHeader(http.StatusForbidden)
+			case string(body) == "{}\n": // an envelope may have no item
 			case len(lines) < 3 || json.Unmarshal(lines[2], &event) != nil || event.Text == "":
 				w.WriteHeader(http.StatusBadRequest)
 			default:

@@ -46,8 +46,8 @@ func TestRabbitMQ(t *testing.T) {
 			source := fromKafka(log, "RABBITMQ broker QUEUE '"+q.in.Name+"' INSTANCES 2")
 			startPlant(t, p, "rabbitmq.nspl", slices.Concat(q.names("amqp://"), source, []string{"NO_ACK", "ACK SEQUENTIAL ACK TIMEOUT 30s"})...).holdsItsOffset(log, q.Proxy, q)
 		})
-		t.Run("the prefetch follows a change of the graph", func(t *testing.T) {
-			for _, kind := range []string{"classic", "quorum"} {
+		for _, kind := range []string{"classic", "quorum"} {
+			t.Run("the prefetch of a "+kind+" queue follows a change of the graph", func(t *testing.T) {
 				q, rows := b.Queue(t, amqp.Table{"x-queue-type": kind}), idRows(0, 10000)
 				p := startPairing(t, func(plant) feed {
 					return feed{declared: clientAt("RABBITMQ", "amqp://"+b.Address), from: "RABBITMQ source QUEUE '" + q.Name + "'"}
@@ -58,9 +58,9 @@ func TestRabbitMQ(t *testing.T) {
 				require.NoError(t, q.Send(rows...))
 				p.stages("files", len(rows))
 				p.cli("STOP;")
-				require.LessOrEqual(t, p.commits(rows), 3, kind)
-			}
-		})
+				require.LessOrEqual(t, p.commits(rows), 3)
+			})
+		}
 		t.Run("two sources and two paths", func(t *testing.T) { joinsTwoSources(t, begun(t), queues(t, b.Address)) })
 		t.Run("rows choose their routes, and read their properties", func(t *testing.T) {
 			p, q := begun(t), queues(t, b.Address)
