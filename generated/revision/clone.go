@@ -1261,6 +1261,27 @@ func (v *WindowProcessor) Clone() *WindowProcessor {
 	c.StateFingerprint = append(v.StateFingerprint[:0:0], v.StateFingerprint...)
 	c.Alignment = v.Alignment.Clone()
 	c.Groups = append(v.Groups[:0:0], v.Groups...)
+	c.Emit = v.Emit.Clone()
+	c.Calendar = v.Calendar.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Emit) Clone() *Emit {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Required = append(v.Required[:0:0], v.Required...)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Calendar) Clone() *Calendar {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 

@@ -338,6 +338,12 @@ func (v *WindowProcessor) WireSize() canonical.Size {
 	if v.UntilEnd {
 		size = canonical.Reach(size, canonical.SizeOf(2, 0))
 	}
+	if v.Emit != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 9))
+	}
+	if v.Calendar != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 10))
+	}
 	return size
 }
 

@@ -374,6 +374,12 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.WindowProcessor).Equal,
 		})
 	})
+	t.Run("Emit", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Emit(), canonical.SizeOf(2, 1), revision.EmitToWire, revision.EmitFromWire, (*revision.Emit).Equal, (*revision.Emit).Clone))
+	})
+	t.Run("Calendar", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Calendar(), canonical.SizeOf(1, 1), revision.CalendarToWire, revision.CalendarFromWire, (*revision.Calendar).Equal, (*revision.Calendar).Clone))
+	})
 	t.Run("Alignment", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Alignment(), canonical.SizeOf(2, 0), revision.AlignmentToWire, revision.AlignmentFromWire, (*revision.Alignment).Equal, (*revision.Alignment).Clone))
 	})

@@ -1277,10 +1277,22 @@ const (
 	AggregateQuantile
 	// The values in order of time.
 	AggregateCollect
+	// Estimate of the different values.
+	AggregateApproxCountDistinct
+	// Interpolated percentile of rounded values.
+	AggregateApproxPercentile
+	// Correlation of pairs.
+	AggregateCorr
+	// Sample covariance of pairs.
+	AggregateCovarSamp
+	// Number that grows with each emission; it has no argument.
+	AggregateWindowVersion
+	// Whether the result is the last one of its window; it has no argument.
+	AggregateWindowClosed
 )
 
 // aggregateTotal is the number of values of Aggregate.
-const aggregateTotal = 23
+const aggregateTotal = 29
 
 var aggregateNames = [aggregateTotal]string{
 	"COUNT",
@@ -1306,6 +1318,12 @@ var aggregateNames = [aggregateTotal]string{
 	"STDDEV_SAMP",
 	"QUANTILE",
 	"COLLECT",
+	"APPROX_COUNT_DISTINCT",
+	"APPROX_PERCENTILE",
+	"CORR",
+	"COVAR_SAMP",
+	"WINDOW_VERSION",
+	"WINDOW_CLOSED",
 }
 var aggregateTexts = [aggregateTotal]string{
 	"COUNT",
@@ -1331,6 +1349,12 @@ var aggregateTexts = [aggregateTotal]string{
 	"STDDEV_SAMP",
 	"QUANTILE",
 	"COLLECT",
+	"APPROX_COUNT_DISTINCT",
+	"APPROX_PERCENTILE",
+	"CORR",
+	"COVAR_SAMP",
+	"WINDOW_VERSION",
+	"WINDOW_CLOSED",
 }
 
 // Valid tells whether v is a declared value.
@@ -1359,6 +1383,68 @@ func ParseAggregate(name string) (Aggregate, bool) {
 	for i, candidate := range aggregateNames {
 		if candidate == name {
 			return Aggregate(i), true
+		}
+	}
+	return 0, false
+}
+
+// CalendarUnit: The widths of calendar windows.
+type CalendarUnit uint8
+
+// Values of CalendarUnit.
+const (
+	// From midnight.
+	CalendarUnitDay CalendarUnit = iota
+	// From Monday.
+	CalendarUnitWeek
+	// From its first day.
+	CalendarUnitMonth
+	// From January.
+	CalendarUnitYear
+)
+
+// calendarUnitTotal is the number of values of CalendarUnit.
+const calendarUnitTotal = 4
+
+var calendarUnitNames = [calendarUnitTotal]string{
+	"DAY",
+	"WEEK",
+	"MONTH",
+	"YEAR",
+}
+var calendarUnitTexts = [calendarUnitTotal]string{
+	"DAY",
+	"WEEK",
+	"MONTH",
+	"YEAR",
+}
+
+// Valid tells whether v is a declared value.
+func (v CalendarUnit) Valid() bool {
+	return int(v) < calendarUnitTotal
+}
+
+// String gives the name in the spec.
+func (v CalendarUnit) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("CalendarUnit(%d)", uint8(v))
+	}
+	return calendarUnitNames[v]
+}
+
+// Text gives the form that people read.
+func (v CalendarUnit) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("CalendarUnit(%d)", uint8(v))
+	}
+	return calendarUnitTexts[v]
+}
+
+// ParseCalendarUnit finds a value by the name in the spec.
+func ParseCalendarUnit(name string) (CalendarUnit, bool) {
+	for i, candidate := range calendarUnitNames {
+		if candidate == name {
+			return CalendarUnit(i), true
 		}
 	}
 	return 0, false

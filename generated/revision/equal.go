@@ -1193,7 +1193,28 @@ func (a *WindowProcessor) Equal(b *WindowProcessor) bool {
 		a.Alignment.Equal(b.Alignment) &&
 		equalUint32Lists(a.Groups, b.Groups) &&
 		a.Gap == b.Gap &&
-		a.UntilEnd == b.UntilEnd
+		a.UntilEnd == b.UntilEnd &&
+		a.Emit.Equal(b.Emit) &&
+		a.Calendar.Equal(b.Calendar)
+}
+
+// Equal compares all fields deeply.
+func (a *Emit) Equal(b *Emit) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Interval == b.Interval &&
+		a.TTL == b.TTL &&
+		equalUint32Lists(a.Required, b.Required)
+}
+
+// Equal compares all fields deeply.
+func (a *Calendar) Equal(b *Calendar) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Unit == b.Unit &&
+		a.Zone == b.Zone
 }
 
 // Equal compares all fields deeply.

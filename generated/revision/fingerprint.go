@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "d76b89e1603287eef9e45bbda0fe208bba792f2f15633812736780bd610bc6cc"
+const Fingerprint = "32013e5764ed668a242ec35cedd6fafa5b0d7a1caeae428ba672b8f1a644e103"

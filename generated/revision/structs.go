@@ -1216,9 +1216,10 @@ type Accumulator struct {
 	Argument uint32
 	// Type: Result type.
 	Type datatype.Type
-	// By: Index in Arguments of the key of ARG_MIN and ARG_MAX.
+	// By: Index in Arguments of the key of ARG_MIN and ARG_MAX, and of the second value of CORR and
+	// COVAR_SAMP.
 	By uint32
-	// Percent: Of QUANTILE.
+	// Percent: Of QUANTILE and APPROX_PERCENTILE.
 	Percent float64
 }
 
@@ -1244,6 +1245,30 @@ type WindowProcessor struct {
 	Gap int64
 	// UntilEnd: Only the end of a replay's input closes windows.
 	UntilEnd bool
+	// Emit: Present for EMIT EACH. Without an alignment, the window never closes.
+	Emit *Emit
+	// Calendar: Present for aligned windows that follow a calendar. Width and Step then have the
+	// longest usual length of its unit.
+	Calendar *Calendar
+}
+
+// Emit: How a window emits its groups while it is open. It saves their aggregates instead of its
+// rows.
+type Emit struct {
+	// Interval: Nanoseconds of domain time that a change waits at most; above 0.
+	Interval int64
+	// TTL: Nanoseconds of domain time without a row after which a group is forgotten; 0 for never.
+	TTL int64
+	// Required: The accumulators that the routes take to be never null.
+	Required []uint32
+}
+
+// Calendar: Windows that begin where date_trunc puts a time.
+type Calendar struct {
+	// Unit: The width.
+	Unit CalendarUnit
+	// Zone: IANA name; empty for UTC.
+	Zone string
 }
 
 // Alignment: Windows that the watermark closes. Unless they are sessions, they start at multiples

@@ -2320,7 +2320,7 @@ func AccumulatorToWire(e *canonical.Encoder, v *Accumulator) {
 		HistogramToWire(e, v.Histogram)
 		e.Leave()
 	}
-	e.Enum("aggregate", 0, uint8(v.Aggregate), 23)
+	e.Enum("aggregate", 0, uint8(v.Aggregate), 29)
 	e.Uint32(4, v.Argument)
 	if e.Enter("type", 1, canonical.SizeOf(1, 1)) {
 		datatype.TypeToWire(e, &v.Type)
@@ -2337,7 +2337,7 @@ func AccumulatorFromWire(d *canonical.Decoder, v *Accumulator) {
 		HistogramFromWire(d, v.Histogram)
 		d.Leave()
 	}
-	v.Aggregate = Aggregate(d.Enum("aggregate", 0, 23))
+	v.Aggregate = Aggregate(d.Enum("aggregate", 0, 29))
 	v.Argument = d.Uint32(4)
 	if d.Enter("type", 1) {
 		datatype.TypeFromWire(d, &v.Type)
@@ -2379,6 +2379,14 @@ func WindowProcessorToWire(e *canonical.Encoder, v *WindowProcessor) {
 	e.Uint32List("groups", 7, v.Groups)
 	e.Int64(0, v.Gap)
 	e.Bool(64, v.UntilEnd)
+	if v.Emit != nil && e.Enter("emit", 8, canonical.SizeOf(2, 1)) {
+		EmitToWire(e, v.Emit)
+		e.Leave()
+	}
+	if v.Calendar != nil && e.Enter("calendar", 9, canonical.SizeOf(1, 1)) {
+		CalendarToWire(e, v.Calendar)
+		e.Leave()
+	}
 }
 
 // WindowProcessorFromWire reads the wire form of the record.
@@ -2416,6 +2424,42 @@ func WindowProcessorFromWire(d *canonical.Decoder, v *WindowProcessor) {
 	v.Groups = d.Uint32List("groups", 7)
 	v.Gap = d.Int64(0)
 	v.UntilEnd = d.Bool(64)
+	if d.Has(8) && d.Enter("emit", 8) {
+		v.Emit = new(Emit)
+		EmitFromWire(d, v.Emit)
+		d.Leave()
+	}
+	if d.Has(9) && d.Enter("calendar", 9) {
+		v.Calendar = new(Calendar)
+		CalendarFromWire(d, v.Calendar)
+		d.Leave()
+	}
+}
+
+// EmitToWire fills the wire form of the record.
+func EmitToWire(e *canonical.Encoder, v *Emit) {
+	e.Int64(0, v.Interval)
+	e.Int64(8, v.TTL)
+	e.Uint32List("required", 0, v.Required)
+}
+
+// EmitFromWire reads the wire form of the record.
+func EmitFromWire(d *canonical.Decoder, v *Emit) {
+	v.Interval = d.Int64(0)
+	v.TTL = d.Int64(8)
+	v.Required = d.Uint32List("required", 0)
+}
+
+// CalendarToWire fills the wire form of the record.
+func CalendarToWire(e *canonical.Encoder, v *Calendar) {
+	e.Enum("unit", 0, uint8(v.Unit), 4)
+	e.Text("zone", 0, v.Zone)
+}
+
+// CalendarFromWire reads the wire form of the record.
+func CalendarFromWire(d *canonical.Decoder, v *Calendar) {
+	v.Unit = CalendarUnit(d.Enum("unit", 0, 4))
+	v.Zone = d.Text("zone", 0)
 }
 
 // AlignmentToWire fills the wire form of the record.

@@ -56,7 +56,12 @@ enums:
     values: [{name: COUNT, doc: Values.}, {name: SUM, doc: Checked sum.}, {name: MIN, doc: Least value.}, {name: MAX, doc: Greatest value.}, {name: FIRST, doc: Value of the earliest row.}, {name: LAST, doc: Value of the latest row.}, {name: PERCENTILE, doc: Percentile of a linear histogram.}, {name: AVG, doc: Mean.}, {name: STDDEV, doc: Sample standard deviation.}, {name: COUNT_DISTINCT, doc: Different values.}, {name: WINDOW_START, doc: Start of the window; it has no argument.}, {name: WINDOW_END, doc: End of the window; it has no argument.}, {name: ROWS, doc: Number of rows; it has no argument.},
       {name: GROUPED, doc: The value that the rows of a group share.}, {name: COUNT_IF, doc: True values.}, {name: ARG_MIN, doc: Value of the row with the least key.}, {name: ARG_MAX, doc: Value of the row with the greatest key.},
       {name: VAR_POP, doc: Population variance.}, {name: VAR_SAMP, doc: Sample variance.}, {name: STDDEV_POP, doc: Population standard deviation.}, {name: STDDEV_SAMP, doc: Sample standard deviation; null for one value.},
-      {name: QUANTILE, doc: Interpolated percentile.}, {name: COLLECT, doc: The values in order of time.}]
+      {name: QUANTILE, doc: Interpolated percentile.}, {name: COLLECT, doc: The values in order of time.},
+      {name: APPROX_COUNT_DISTINCT, doc: Estimate of the different values.}, {name: APPROX_PERCENTILE, doc: Interpolated percentile of rounded values.}, {name: CORR, doc: Correlation of pairs.}, {name: COVAR_SAMP, doc: Sample covariance of pairs.},
+      {name: WINDOW_VERSION, doc: Number that grows with each emission; it has no argument.}, {name: WINDOW_CLOSED, doc: Whether the result is the last one of its window; it has no argument.}]
+  - name: CalendarUnit
+    doc: The widths of calendar windows.
+    values: [{name: DAY, doc: From midnight.}, {name: WEEK, doc: From Monday.}, {name: MONTH, doc: From its first day.}, {name: YEAR, doc: From January.}]
   - name: StateAbsence
     doc: What happens to rows whose branch has no materialized state.
     values: [{name: WAIT, doc: They wait for it.}, {name: SKIP, doc: They are dropped and succeed.}, {name: DEFAULT, doc: A constant record stands for it.}]
@@ -440,7 +445,7 @@ structs:
       - {name: Delay, type: i64, doc: Nanoseconds for which values count after they left the window.}
   - name: Accumulator
     doc: One shared aggregate.
-    fields: [{name: Histogram, type: "?Histogram", doc: For PERCENTILE only.}, {name: Aggregate, type: Aggregate, doc: The function.}, {name: Argument, type: u32, doc: Index of its value in Arguments.}, {name: Type, type: datatype.Type, doc: Result type.}, {name: By, type: u32, doc: Index in Arguments of the key of ARG_MIN and ARG_MAX.}, {name: Percent, type: f64, doc: Of QUANTILE.}]
+    fields: [{name: Histogram, type: "?Histogram", doc: For PERCENTILE only.}, {name: Aggregate, type: Aggregate, doc: The function.}, {name: Argument, type: u32, doc: Index of its value in Arguments.}, {name: Type, type: datatype.Type, doc: Result type.}, {name: By, type: u32, doc: "Index in Arguments of the key of ARG_MIN and ARG_MAX, and of the second value of CORR and COVAR_SAMP."}, {name: Percent, type: f64, doc: Of QUANTILE and APPROX_PERCENTILE.}]
   - name: WindowProcessor
     doc: Processor plan of a window processor.
     fields:
@@ -454,6 +459,17 @@ structs:
       - {name: Groups, type: "[]u32", doc: The GROUPED accumulators in the order of GROUP BY.}
       - {name: Gap, type: i64, doc: Nanoseconds of the pause that ends a session; 0 for other windows.}
       - {name: UntilEnd, type: bool, doc: Only the end of a replay's input closes windows.}
+      - {name: Emit, type: "?Emit", doc: "Present for EMIT EACH. Without an alignment, the window never closes."}
+      - {name: Calendar, type: "?Calendar", doc: "Present for aligned windows that follow a calendar. Width and Step then have the longest usual length of its unit."}
+  - name: Emit
+    doc: How a window emits its groups while it is open. It saves their aggregates instead of its rows.
+    fields:
+      - {name: Interval, type: i64, doc: Nanoseconds of domain time that a change waits at most; above 0.}
+      - {name: TTL, type: i64, doc: Nanoseconds of domain time without a row after which a group is forgotten; 0 for never.}
+      - {name: Required, type: "[]u32", doc: The accumulators that the routes take to be never null.}
+  - name: Calendar
+    doc: Windows that begin where date_trunc puts a time.
+    fields: [{name: Unit, type: CalendarUnit, doc: The width.}, {name: Zone, type: string, doc: IANA name; empty for UTC.}]
   - name: Alignment
     doc: Windows that the watermark closes. Unless they are sessions, they start at multiples of their step.
     fields: [{name: Offset, type: i64, doc: Nanoseconds by which every start is later; less than the step.}, {name: Lateness, type: i64, doc: Nanoseconds by which the watermark must have passed an end.}]

@@ -2029,7 +2029,7 @@ func DrawAccumulator(t *rapid.T, depth int) *revision.Accumulator {
 		Histogram: canonicaltest.Maybe(t, "Histogram", depth > 0, func() *revision.Histogram {
 			return DrawHistogram(t, depth-1)
 		}),
-		Aggregate: revision.Aggregate(rapid.Uint8Range(0, 22).Draw(t, "Aggregate")),
+		Aggregate: revision.Aggregate(rapid.Uint8Range(0, 28).Draw(t, "Aggregate")),
 		Argument:  rapid.Uint32().Draw(t, "Argument"),
 		Type:      *datatypetest.DrawType(t, depth-1),
 		By:        rapid.Uint32().Draw(t, "By"),
@@ -2065,6 +2065,45 @@ func DrawWindowProcessor(t *rapid.T, depth int) *revision.WindowProcessor {
 		}),
 		Gap:      rapid.Int64().Draw(t, "Gap"),
 		UntilEnd: rapid.Bool().Draw(t, "UntilEnd"),
+		Emit: canonicaltest.Maybe(t, "Emit", depth > 0, func() *revision.Emit {
+			return DrawEmit(t, depth-1)
+		}),
+		Calendar: canonicaltest.Maybe(t, "Calendar", depth > 0, func() *revision.Calendar {
+			return DrawCalendar(t, depth-1)
+		}),
+	}
+}
+
+// Emit draws values of any shape.
+func Emit() *rapid.Generator[*revision.Emit] {
+	return rapid.Custom(func(t *rapid.T) *revision.Emit {
+		return DrawEmit(t, canonicaltest.Depth)
+	})
+}
+
+// DrawEmit draws a value that nests freely for depth levels.
+func DrawEmit(t *rapid.T, depth int) *revision.Emit {
+	return &revision.Emit{
+		Interval: rapid.Int64().Draw(t, "Interval"),
+		TTL:      rapid.Int64().Draw(t, "TTL"),
+		Required: canonicaltest.List(t, "Required", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Required")
+		}),
+	}
+}
+
+// Calendar draws values of any shape.
+func Calendar() *rapid.Generator[*revision.Calendar] {
+	return rapid.Custom(func(t *rapid.T) *revision.Calendar {
+		return DrawCalendar(t, canonicaltest.Depth)
+	})
+}
+
+// DrawCalendar draws a value that nests freely for depth levels.
+func DrawCalendar(t *rapid.T, _ int) *revision.Calendar {
+	return &revision.Calendar{
+		Unit: revision.CalendarUnit(rapid.Uint8Range(0, 3).Draw(t, "Unit")),
+		Zone: canonicaltest.Text().Draw(t, "Zone"),
 	}
 }
 

@@ -341,6 +341,30 @@ enum Aggregate {
   # Interpolated percentile.
   collect @22;
   # The values in order of time.
+  approxCountDistinct @23;
+  # Estimate of the different values.
+  approxPercentile @24;
+  # Interpolated percentile of rounded values.
+  corr @25;
+  # Correlation of pairs.
+  covarSamp @26;
+  # Sample covariance of pairs.
+  windowVersion @27;
+  # Number that grows with each emission; it has no argument.
+  windowClosed @28;
+  # Whether the result is the last one of its window; it has no argument.
+}
+
+enum CalendarUnit {
+  # The widths of calendar windows.
+  day @0;
+  # From midnight.
+  week @1;
+  # From Monday.
+  month @2;
+  # From its first day.
+  year @3;
+  # From January.
 }
 
 enum StateAbsence {
@@ -1600,9 +1624,10 @@ struct Accumulator {
   type @3 :Datatype.Type;
   # Result type.
   by @4 :UInt32;
-  # Index in Arguments of the key of ARG_MIN and ARG_MAX.
+  # Index in Arguments of the key of ARG_MIN and ARG_MAX, and of the second value of CORR and
+  # COVAR_SAMP.
   percent @5 :Float64;
-  # Of QUANTILE.
+  # Of QUANTILE and APPROX_PERCENTILE.
 }
 
 struct WindowProcessor {
@@ -1627,6 +1652,29 @@ struct WindowProcessor {
   # Nanoseconds of the pause that ends a session; 0 for other windows.
   untilEnd @9 :Bool;
   # Only the end of a replay's input closes windows.
+  emit @10 :Emit;
+  # Present for EMIT EACH. Without an alignment, the window never closes.
+  calendar @11 :Calendar;
+  # Present for aligned windows that follow a calendar. Width and Step then have the longest usual
+  # length of its unit.
+}
+
+struct Emit {
+  # How a window emits its groups while it is open. It saves their aggregates instead of its rows.
+  interval @0 :Int64;
+  # Nanoseconds of domain time that a change waits at most; above 0.
+  ttl @1 :Int64;
+  # Nanoseconds of domain time without a row after which a group is forgotten; 0 for never.
+  required @2 :List(UInt32);
+  # The accumulators that the routes take to be never null.
+}
+
+struct Calendar {
+  # Windows that begin where date_trunc puts a time.
+  unit @0 :CalendarUnit;
+  # The width.
+  zone @1 :Text;
+  # IANA name; empty for UTC.
 }
 
 struct Alignment {

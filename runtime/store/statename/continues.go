@@ -7,13 +7,20 @@ import (
 	"nervix/generated/revision"
 )
 
-// Carry tells how the saved values of a window find their places. Both lists are nil when they have them already,
+// KeepsAggregates is a line in the name of a window that saves aggregates instead of rows.
+const KeepsAggregates = "EMIT EACH"
+
+// Carry tells how the saved values of a window find their places. The lists are nil when they have them already,
 // and for other state.
 type Carry struct {
 	// Arguments has for each argument its number before; -1 for a new one, which is null in the rows that exist.
 	Arguments []int
 	// Departed has for each aggregate before the one that takes its departed values; -1 for none.
 	Departed []int
+	// Aggregates has for each aggregate of a window with EMIT EACH its number before; -1 for one that has none.
+	Aggregates []int
+	// AddsAggregates tells that one of those is new, and counts from the change on.
+	AddsAggregates bool
 	// Replaces tells that a saved argument or column goes while a new one comes, as when it is renamed or gets another
 	// type. Results then lack values that they would have had without the change.
 	Replaces bool
@@ -25,6 +32,7 @@ func (c Carry) AddsNulls() bool { return slices.Contains(c.Arguments, -1) }
 // Continues reports whether state that was saved under a name goes on under a meaning, which may be nil.
 //
 //   - A window goes on if each of its arguments is saved or optional. Other columns and the aggregates may change.
+//   - A window with EMIT EACH goes on with the aggregates whose function and arguments stay.
 //   - A deduplicator goes on if its key is made of the same columns in the same way.
 //   - Correlators, reorderers and relays keep whole rows. They go on if each column is saved or optional.
 //
@@ -40,6 +48,8 @@ func Continues(before string, after *revision.StateMeaning) (Carry, bool) {
 		return Carry{}, false
 	case strings.HasPrefix(is.frame, "DEDUPLICATOR"):
 		return Carry{}, true
+	case strings.Contains(is.frame, "\n"+KeepsAggregates+"\n"):
+		return aggregates(was, is), true
 	case strings.HasPrefix(is.frame, "WINDOW"):
 		return windows(was, is, after.Optional)
 	}
@@ -47,6 +57,19 @@ func Continues(before string, after *revision.StateMeaning) (Carry, bool) {
 		return Carry{}, false
 	}
 	return Carry{Replaces: !slices.EqualFunc(was.rows, is.rows, func(was, is []column) bool { return has(was, is) || has(is, was) })}, true
+}
+
+func aggregates(was, is name) Carry {
+	carry, left := Carry{Aggregates: make([]int, len(is.aggregates))}, slices.Clone(was.aggregates)
+	for i, wanted := range is.aggregates {
+		// Equal aggregates are volatile, and each has a value of its own.
+		if carry.Aggregates[i] = slices.Index(left, wanted); carry.Aggregates[i] >= 0 {
+			left[carry.Aggregates[i]] = ""
+		} else if !stateless.MatchString(wanted) {
+			carry.AddsAggregates = true
+		}
+	}
+	return carry
 }
 
 func windows(was, is name, optional []uint32) (Carry, bool) {

@@ -14,6 +14,8 @@ type name struct {
 	rows [][]column
 	// arguments are the saved values of a window.
 	arguments []string
+	// aggregates are its functions, each with its arguments.
+	aggregates []string
 	// histograms has an entry for each aggregate: the argument and delay of a percentile, and else nothing.
 	histograms []string
 }
@@ -30,6 +32,8 @@ var (
 	input     = regexp.MustCompile(`^(RELAY|FROM|RIGHT FROM) \(([^()]*)\)(.*)$`)
 	argument  = regexp.MustCompile(`^argument \d+ (.*)$`)
 	aggregate = regexp.MustCompile(`^\((?:percentile (?:\S+ ){4}(\d+) |aggregate ).* over argument (\d+)$`)
+	// stateless matches the aggregates that need no row from before a change.
+	stateless = regexp.MustCompile(`^\(aggregate (?:WINDOW_|GROUPED)`)
 )
 
 // parse is false for a text that names no state with rows.
@@ -54,6 +58,7 @@ func parse(text string) (n name, ok bool) {
 				histogram = found[1] + " " + n.arguments[at]
 			}
 			n.histograms = append(n.histograms, histogram)
+			n.aggregates = append(n.aggregates, line[:strings.LastIndex(line, " over argument ")])
 		} else {
 			n.frame += line + "\n"
 		}
