@@ -1,19 +1,25 @@
 package grammar
 
 import (
+	"strings"
+
+	"github.com/antlr4-go/antlr/v4"
+
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/nspl"
 	"nervix/grammar/quantity"
 )
 
-// extent gives a window processor its bounds and groups.
+// extent gives a window processor its bounds, its groups and its emissions.
 func (b *builder) extent(m *model.WindowProcessor, tree nspl.IWindowExtentContext) {
 	switch {
 	case tree.WindowSession() != nil:
 		b.session(m, tree.WindowSession())
 	case b.flag("all", tree.ALL()):
 		m.All = true
+	case tree.WindowCalendar() != nil:
+		b.calendar(m, tree.WindowCalendar())
 	default:
 		m.Width = b.windowBound("width", tree.WindowBounds())
 		if step := tree.WindowStep(); step != nil {
@@ -30,6 +36,23 @@ func (b *builder) extent(m *model.WindowProcessor, tree nspl.IWindowExtentContex
 		for i, field := range groups.AllField() {
 			m.Groups = append(m.Groups, b.folded(list("", "groups", i), field))
 		}
+	}
+	if emit := tree.EmitEach(); emit != nil {
+		b.mark("emit", emit)
+		m.Emit = &model.WindowEmit{Each: b.duration("emit.each", emit.Duration())}
+		if ttl := emit.GroupTtl(); ttl != nil {
+			m.Emit.TTL = new(b.duration("emit.ttl", ttl.Duration()))
+		}
+	}
+}
+
+func (b *builder) calendar(m *model.WindowProcessor, tree nspl.IWindowCalendarContext) {
+	b.mark("calendar", tree)
+	m.Calendar, m.Alignment = &model.WindowCalendar{}, b.lateness(tree)
+	m.Calendar.Unit, _ = model.ParseCalendarUnit(strings.ToUpper(b.tokenText(tree.GetStart())))
+	if zone := tree.QUOTED(); zone != nil {
+		b.markToken("calendar.zone", zone)
+		m.Calendar.Zone = new(b.unquoted(zone.GetSymbol()))
 	}
 }
 
@@ -83,11 +106,23 @@ func (b *builder) alignment(tree nspl.IWindowAlignmentContext) *model.WindowAlig
 	if tree == nil {
 		return nil
 	}
-	b.mark("alignment", tree)
-	result := &model.WindowAlignment{LatenessAll: b.flag("alignment.lateness_all", tree.ALL())}
+	result := b.lateness(tree)
 	if offset := tree.WindowOffset(); offset != nil {
 		result.Offset = new(b.duration("alignment.offset", offset.Duration()))
 	}
+	return result
+}
+
+// closing is a clause of windows that the watermark closes.
+type closing interface {
+	antlr.ParserRuleContext
+	ALL() antlr.TerminalNode
+	WindowLateness() nspl.IWindowLatenessContext
+}
+
+func (b *builder) lateness(tree closing) *model.WindowAlignment {
+	b.mark("alignment", tree)
+	result := &model.WindowAlignment{LatenessAll: b.flag("alignment.lateness_all", tree.ALL())}
 	if lateness := tree.WindowLateness(); lateness != nil {
 		result.Lateness = new(b.duration("alignment.lateness", lateness.Duration()))
 	}

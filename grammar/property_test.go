@@ -1,6 +1,7 @@
 package grammar_test
 
 import (
+	"cmp"
 	"slices"
 	"testing"
 
@@ -40,10 +41,15 @@ func express(m model.Model) model.Model {
 		}
 		switch m.Step = m.Width; {
 		case m.All:
-			m.Width, m.Step, m.Alignment, m.Session = model.WindowBound{}, model.WindowBound{}, nil, nil
+			m.Width, m.Step, m.Alignment, m.Session, m.Calendar = model.WindowBound{}, model.WindowBound{}, nil, nil, nil
+		case m.Calendar != nil:
+			m.Width, m.Step, m.Session = model.WindowBound{}, model.WindowBound{}, nil
+			m.Alignment = cmp.Or(m.Alignment, &model.WindowAlignment{})
+			m.Alignment.Offset = nil
 		case m.Session != nil:
 			m.Width, m.Step, m.Alignment = model.WindowBound{Duration: &m.Session.Gap}, model.WindowBound{}, nil
-		case m.Alignment != nil && m.Alignment.LatenessAll:
+		}
+		if m.Alignment != nil && m.Alignment.LatenessAll {
 			m.Alignment.Lateness = nil
 		}
 	case *model.Emitter:

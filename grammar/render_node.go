@@ -59,7 +59,7 @@ func (r renderer) VisitReorderer(m *model.Reorderer) string {
 // VisitWindowProcessor renders CREATE WINDOW PROCESSOR.
 func (r renderer) VisitWindowProcessor(m *model.WindowProcessor) string {
 	return r.create(m.Detached, "WINDOW PROCESSOR", m.Name) + r.from(m.Inputs, m.Collect, m.Filter) +
-		windowExtent(m) + prefixed(" GROUP BY ", strings.Join(m.Groups, ", ")) +
+		windowExtent(m) + prefixed(" GROUP BY ", strings.Join(m.Groups, ", ")) + emitEach(m.Emit) +
 		" " + renderBranching(m.Branching) + r.states(m.States) + each(m.Routes, "", r.windowRoute)
 }
 
@@ -67,6 +67,12 @@ func windowExtent(m *model.WindowProcessor) string {
 	switch {
 	case m.All:
 		return " WIDTH ALL"
+	case m.Calendar != nil:
+		text := " WIDTH " + m.Calendar.Unit.String()
+		if zone := m.Calendar.Zone; zone != nil {
+			text += " IN " + quote(*zone)
+		}
+		return text + windowLateness(m.Alignment)
 	case m.Session != nil:
 		return " GAP " + m.Session.Gap.Text + " WIDTH" + windowBound(m.Width) + " LATENESS " + m.Session.Lateness.Text
 	}
@@ -98,10 +104,27 @@ func windowAlignment(m *model.WindowAlignment) string {
 	if m.Offset != nil {
 		text += " OFFSET " + m.Offset.Text
 	}
-	if m.LatenessAll {
-		text += " LATENESS ALL"
-	} else if m.Lateness != nil {
-		text += " LATENESS " + m.Lateness.Text
+	return text + windowLateness(m)
+}
+
+func windowLateness(m *model.WindowAlignment) string {
+	switch {
+	case m == nil:
+	case m.LatenessAll:
+		return " LATENESS ALL"
+	case m.Lateness != nil:
+		return " LATENESS " + m.Lateness.Text
+	}
+	return ""
+}
+
+func emitEach(m *model.WindowEmit) string {
+	if m == nil {
+		return ""
+	}
+	text := " EMIT EACH " + m.Each.Text
+	if m.TTL != nil {
+		text += " TTL " + m.TTL.Text
 	}
 	return text
 }

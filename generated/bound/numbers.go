@@ -1268,6 +1268,9 @@ func modelWindowProcessor(v *model.WindowProcessor, path string, visit func(Numb
 	if v.Session != nil {
 		modelWindowSession(v.Session, path+"session.", visit)
 	}
+	if v.Emit != nil {
+		modelWindowEmit(v.Emit, path+"emit.", visit)
+	}
 }
 
 // modelCorrelator visits the numbers in field order; their paths begin with path.
@@ -1476,6 +1479,14 @@ func modelWindowAlignment(v *model.WindowAlignment, path string, visit func(Numb
 func modelWindowSession(v *model.WindowSession, path string, visit func(Number)) {
 	modelDuration(&v.Gap, path+"gap.", visit)
 	modelDuration(&v.Lateness, path+"lateness.", visit)
+}
+
+// modelWindowEmit visits the numbers in field order; their paths begin with path.
+func modelWindowEmit(v *model.WindowEmit, path string, visit func(Number)) {
+	modelDuration(&v.Each, path+"each.", visit)
+	if v.TTL != nil {
+		modelDuration(v.TTL, path+"ttl.", visit)
+	}
 }
 
 // modelCorrelatorSide visits the numbers in field order; their paths begin with path.

@@ -853,6 +853,150 @@ func (f *OptionalKey) Locate(place Place) {
 	f.Place = place
 }
 
+// ChangingResults reports: a warning: the results of EMIT EACH reach a step or a table that does
+// not replace a version by a newer one.
+//
+// Code changing_results, class Validation.
+type ChangingResults struct {
+	Window string
+	Effect string
+	Advice string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *ChangingResults) Message() string {
+	return "window processor '" + f.Window + "' emits several versions of each result, and " + f.Effect
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ChangingResults) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives changing_results.
+func (f *ChangingResults) Code() Code {
+	return CodeChangingResults
+}
+
+// Class gives Validation.
+func (f *ChangingResults) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *ChangingResults) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ChangingResults) Fields() []Field {
+	return []Field{
+		{"Window", f.Window},
+		{"Effect", f.Effect},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ChangingResults) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ChangingResults) Is(target error) bool {
+	return target == CodeChangingResults || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ChangingResults) WithCause(cause error) *ChangingResults {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *ChangingResults) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *ChangingResults) Locate(place Place) {
+	f.Place = place
+}
+
+// FixedMonth reports: a warning: an ALIGNED window counts in months or years of average length.
+//
+// Code fixed_month, class Validation.
+type FixedMonth struct {
+	Width string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *FixedMonth) Message() string {
+	return "WIDTH " + f.Width + " is a fixed span, so its windows do not begin on the first day of a month"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *FixedMonth) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives fixed_month.
+func (f *FixedMonth) Code() Code {
+	return CodeFixedMonth
+}
+
+// Class gives Validation.
+func (f *FixedMonth) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *FixedMonth) Hint() string {
+	return "write WIDTH MONTH or WIDTH YEAR, without a number and without ALIGNED"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *FixedMonth) Fields() []Field {
+	return []Field{
+		{"Width", f.Width},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *FixedMonth) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *FixedMonth) Is(target error) bool {
+	return target == CodeFixedMonth || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *FixedMonth) WithCause(cause error) *FixedMonth {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *FixedMonth) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *FixedMonth) Locate(place Place) {
+	f.Place = place
+}
+
 // NarrowSource reports: a warning: a source waits for each small commit or transaction before it
 // reads on.
 //

@@ -238,6 +238,7 @@ type EndlessInput struct {
 	// Node: kind and name of the model.
 	Node   string
 	Clause string
+	Advice string
 	cause  error
 }
 
@@ -261,9 +262,12 @@ func (f *EndlessInput) Class() Class {
 	return ClassUnsupported
 }
 
-// Hint advises what to do.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *EndlessInput) Hint() string {
-	return "write a duration in place of ALL, or run the graph on files with nervix-cli run"
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice + ", or run the graph on files with nervix-cli run"
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -271,6 +275,7 @@ func (f *EndlessInput) Fields() []Field {
 	return []Field{
 		{"Node", f.Node},
 		{"Clause", f.Clause},
+		{"Advice", f.Advice},
 	}
 }
 

@@ -2282,6 +2282,80 @@ func (f *MisplacedGroups) Locate(place Place) {
 	f.Place = place
 }
 
+// UnboundedAggregate reports: a window with EMIT EACH calls an aggregate that cannot be kept up
+// to date without its rows.
+//
+// Code unbounded_aggregate, class Validation.
+type UnboundedAggregate struct {
+	Function string
+	Advice   string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnboundedAggregate) Message() string {
+	return f.Function + " needs the rows of the window, and EMIT EACH keeps only their aggregates"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnboundedAggregate) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unbounded_aggregate.
+func (f *UnboundedAggregate) Code() Code {
+	return CodeUnboundedAggregate
+}
+
+// Class gives Validation.
+func (f *UnboundedAggregate) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *UnboundedAggregate) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnboundedAggregate) Fields() []Field {
+	return []Field{
+		{"Function", f.Function},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnboundedAggregate) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnboundedAggregate) Is(target error) bool {
+	return target == CodeUnboundedAggregate || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnboundedAggregate) WithCause(cause error) *UnboundedAggregate {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *UnboundedAggregate) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *UnboundedAggregate) Locate(place Place) {
+	f.Place = place
+}
+
 // NestedAggregate reports: aggregates nest.
 //
 // Code nested_aggregate, class Validation.

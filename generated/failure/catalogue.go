@@ -181,6 +181,8 @@ const (
 	CodeEmptyRows              Code = "empty_rows"
 	CodeEmptyKey               Code = "empty_key"
 	CodeOptionalKey            Code = "optional_key"
+	CodeChangingResults        Code = "changing_results"
+	CodeFixedMonth             Code = "fixed_month"
 	CodeNarrowSource           Code = "narrow_source"
 	CodeLateCommit             Code = "late_commit"
 	CodeUnfitClient            Code = "unfit_client"
@@ -515,6 +517,7 @@ const (
 	CodeMissingAggregate           Code = "missing_aggregate"
 	CodeUngroupedField             Code = "ungrouped_field"
 	CodeMisplacedGroups            Code = "misplaced_groups"
+	CodeUnboundedAggregate         Code = "unbounded_aggregate"
 	CodeNestedAggregate            Code = "nested_aggregate"
 	CodeUninitializedRead          Code = "uninitialized_read"
 	CodeExpressionTooDeep          Code = "expression_too_deep"
@@ -2329,6 +2332,30 @@ func All() []Description {
 		{
 			Area:    "declaration",
 			Class:   ClassValidation,
+			Code:    CodeChangingResults,
+			Hint:    "{Advice}",
+			Meaning: "A warning: the results of EMIT EACH reach a step or a table that does not replace a version by a newer one.",
+			Message: "window processor '{Window}' emits several versions of each result, and {Effect}",
+			Name:    "ChangingResults",
+			New: func() Failure {
+				return &ChangingResults{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeFixedMonth,
+			Hint:    "write WIDTH MONTH or WIDTH YEAR, without a number and without ALIGNED",
+			Meaning: "A warning: an ALIGNED window counts in months or years of average length.",
+			Message: "WIDTH {Width} is a fixed span, so its windows do not begin on the first day of a month",
+			Name:    "FixedMonth",
+			New: func() Failure {
+				return &FixedMonth{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
 			Code:    CodeNarrowSource,
 			Hint:    "write MODE ACK PARALLEL, without a MAX",
 			Meaning: "A warning: a source waits for each small commit or transaction before it reads on.",
@@ -3918,7 +3945,7 @@ func All() []Description {
 			Area:    "planner",
 			Class:   ClassUnsupported,
 			Code:    CodeEndlessInput,
-			Hint:    "write a duration in place of ALL, or run the graph on files with nervix-cli run",
+			Hint:    "{Advice}, or run the graph on files with nervix-cli run",
 			Meaning: "A domain that runs, or is to run, has a window that would never close.",
 			Message: "{Node} has {Clause}, which waits for the end of the input, and that of a server never ends",
 			Name:    "EndlessInput",
@@ -5757,6 +5784,18 @@ func All() []Description {
 			Name:    "MisplacedGroups",
 			New: func() Failure {
 				return &MisplacedGroups{}
+			},
+		},
+		{
+			Area:    "validation",
+			Class:   ClassValidation,
+			Code:    CodeUnboundedAggregate,
+			Hint:    "{Advice}",
+			Meaning: "A window with EMIT EACH calls an aggregate that cannot be kept up to date without its rows.",
+			Message: "{Function} needs the rows of the window, and EMIT EACH keeps only their aggregates",
+			Name:    "UnboundedAggregate",
+			New: func() Failure {
+				return &UnboundedAggregate{}
 			},
 		},
 		{

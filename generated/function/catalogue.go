@@ -331,6 +331,24 @@ const (
 	// DateAdd: the instant plus so many units. From 'day' on they keep the time on the clocks of the
 	// zone, and a day that the month lacks becomes its last.
 	DateAdd
+	// WindowVersion: a number that grows with each emission of a window with EMIT EACH: the domain
+	// time in nanoseconds, or the last number plus one if that is greater.
+	WindowVersion
+	// WindowClosed: whether the row is the final one of its group, which a window with EMIT EACH
+	// emits when it closes.
+	WindowClosed
+	// ApproxCountDistinct: estimate of count_distinct in bounded memory; the manual states [its
+	// error](../manual/aggregates.md#approximate-aggregates).
+	ApproxCountDistinct
+	// ApproxPercentile: estimate of a percentile from 0 to 100 in bounded memory; the manual states
+	// [its error](../manual/aggregates.md#approximate-aggregates).
+	ApproxPercentile
+	// Corr: pearson's correlation over the rows in which neither argument is null; null if either has
+	// only one value.
+	Corr
+	// CovarSamp: sample covariance (divided by n - 1) over the rows in which neither argument is
+	// null; null for a single row.
+	CovarSamp
 )
 
 // The clauses in which expressions stand.
@@ -3127,6 +3145,121 @@ var functions = []Function{
 		Supported:  true,
 		Volatility: Immutable,
 	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "window_statistics",
+		ID:        WindowVersion,
+		Name:      "window_version",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Result:     Result{Kind: datatype.KindI64},
+				Text:       "() -> I64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "window_statistics",
+		ID:        WindowClosed,
+		Name:      "window_closed",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Result:     Result{Kind: datatype.KindBool},
+				Text:       "() -> BOOL",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "window_statistics",
+		ID:        ApproxCountDistinct,
+		Name:      "approx_count_distinct",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Set:      SetScalar,
+					Variable: 2,
+				}},
+				Result:     Result{Kind: datatype.KindI64},
+				Text:       "(S) -> I64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "window_statistics",
+		ID:        ApproxPercentile,
+		MayError:  true,
+		Name:      "approx_percentile",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}, {
+					Constant: true,
+					Set:      SetNumeric,
+				}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(num, const num) -> F64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "window_statistics",
+		ID:        Corr,
+		MayError:  true,
+		Name:      "corr",
+		Null:      NullAlways,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}, {Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(num, num) -> F64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "window_statistics",
+		ID:        CovarSamp,
+		MayError:  true,
+		Name:      "covar_samp",
+		Null:      NullAlways,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}, {Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(num, num) -> F64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
 }
 
 // scalarNames finds scalar functions by all their names.
@@ -3256,15 +3389,19 @@ var scalarNames = map[string]ID{
 
 // aggregateNames finds aggregates by all their names.
 var aggregateNames = map[string]ID{
+	"approx_count_distinct":       ApproxCountDistinct,
+	"approx_percentile":           ApproxPercentile,
 	"arg_max":                     ArgMax,
 	"arg_min":                     ArgMin,
 	"avg":                         Avg,
 	"bool_and":                    BoolAnd,
 	"bool_or":                     BoolOr,
 	"collect":                     Collect,
+	"corr":                        Corr,
 	"count":                       Count,
 	"count_distinct":              CountDistinct,
 	"count_if":                    CountIf,
+	"covar_samp":                  CovarSamp,
 	"first":                       First,
 	"last":                        Last,
 	"max":                         Max,
@@ -3278,6 +3415,8 @@ var aggregateNames = map[string]ID{
 	"sum":                         Sum,
 	"var_pop":                     VarPop,
 	"var_samp":                    VarSamp,
+	"window_closed":               WindowClosed,
 	"window_end":                  WindowEnd,
 	"window_start":                WindowStart,
+	"window_version":              WindowVersion,
 }

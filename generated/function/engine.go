@@ -597,6 +597,24 @@ type AggregateEngine[A any] interface {
 	Percentile(argument datatype.Type) (A, error)
 	// Collect: the values in order of event time and arrival.
 	Collect(argument datatype.Type) (A, error)
+	// WindowVersion: a number that grows with each emission of a window with EMIT EACH: the domain
+	// time in nanoseconds, or the last number plus one if that is greater.
+	WindowVersion(argument datatype.Type) (A, error)
+	// WindowClosed: whether the row is the final one of its group, which a window with EMIT EACH
+	// emits when it closes.
+	WindowClosed(argument datatype.Type) (A, error)
+	// ApproxCountDistinct: estimate of count_distinct in bounded memory; the manual states [its
+	// error](../manual/aggregates.md#approximate-aggregates).
+	ApproxCountDistinct(argument datatype.Type) (A, error)
+	// ApproxPercentile: estimate of a percentile from 0 to 100 in bounded memory; the manual states
+	// [its error](../manual/aggregates.md#approximate-aggregates).
+	ApproxPercentile(argument datatype.Type) (A, error)
+	// Corr: pearson's correlation over the rows in which neither argument is null; null if either has
+	// only one value.
+	Corr(argument datatype.Type) (A, error)
+	// CovarSamp: sample covariance (divided by n - 1) over the rows in which neither argument is
+	// null; null for a single row.
+	CovarSamp(argument datatype.Type) (A, error)
 }
 
 // Accumulator makes the accumulator of an aggregate. An id that this release does not execute
@@ -674,6 +692,24 @@ func Accumulator[A any](engine AggregateEngine[A], id ID, argument datatype.Type
 		return result, true, err
 	case Collect:
 		result, err = engine.Collect(argument)
+		return result, true, err
+	case WindowVersion:
+		result, err = engine.WindowVersion(argument)
+		return result, true, err
+	case WindowClosed:
+		result, err = engine.WindowClosed(argument)
+		return result, true, err
+	case ApproxCountDistinct:
+		result, err = engine.ApproxCountDistinct(argument)
+		return result, true, err
+	case ApproxPercentile:
+		result, err = engine.ApproxPercentile(argument)
+		return result, true, err
+	case Corr:
+		result, err = engine.Corr(argument)
+		return result, true, err
+	case CovarSamp:
+		result, err = engine.CovarSamp(argument)
 		return result, true, err
 	}
 	return result, false, nil

@@ -1008,6 +1008,29 @@ func (v *WindowSession) Clone() *WindowSession {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *WindowCalendar) Clone() *WindowCalendar {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	if v.Zone != nil {
+		copied := *v.Zone
+		c.Zone = &copied
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *WindowEmit) Clone() *WindowEmit {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.TTL = v.TTL.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *RankingKey) Clone() *RankingKey {
 	if v == nil {
 		return nil
@@ -1071,6 +1094,8 @@ func (v *WindowProcessor) Clone() *WindowProcessor {
 	c.Alignment = v.Alignment.Clone()
 	c.Groups = append(v.Groups[:0:0], v.Groups...)
 	c.Session = v.Session.Clone()
+	c.Calendar = v.Calendar.Clone()
+	c.Emit = v.Emit.Clone()
 	return &c
 }
 

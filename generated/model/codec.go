@@ -243,6 +243,12 @@ func (v *WindowProcessor) WireSize() canonical.Size {
 	if v.Session != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 12))
 	}
+	if v.Calendar != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 13))
+	}
+	if v.Emit != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 14))
+	}
 	return size
 }
 

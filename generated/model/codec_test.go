@@ -305,6 +305,12 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("WindowSession", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowSession(), canonical.SizeOf(0, 2), model.WindowSessionToWire, model.WindowSessionFromWire, (*model.WindowSession).Equal, (*model.WindowSession).Clone))
 	})
+	t.Run("WindowCalendar", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowCalendar(), canonical.SizeOf(1, 1), model.WindowCalendarToWire, model.WindowCalendarFromWire, (*model.WindowCalendar).Equal, (*model.WindowCalendar).Clone))
+	})
+	t.Run("WindowEmit", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowEmit(), canonical.SizeOf(0, 2), model.WindowEmitToWire, model.WindowEmitFromWire, (*model.WindowEmit).Equal, (*model.WindowEmit).Clone))
+	})
 	t.Run("RankingKey", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RankingKey(), canonical.SizeOf(1, 1), model.RankingKeyToWire, model.RankingKeyFromWire, (*model.RankingKey).Equal, (*model.RankingKey).Clone))
 	})
@@ -315,7 +321,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowRoute(), canonical.SizeOf(0, 5), model.WindowRouteToWire, model.WindowRouteFromWire, (*model.WindowRoute).Equal, (*model.WindowRoute).Clone))
 	})
 	t.Run("WindowProcessor", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowProcessor(), canonical.SizeOf(1, 12), model.WindowProcessorToWire, model.WindowProcessorFromWire, (*model.WindowProcessor).Equal, (*model.WindowProcessor).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowProcessor(), canonical.SizeOf(1, 14), model.WindowProcessorToWire, model.WindowProcessorFromWire, (*model.WindowProcessor).Equal, (*model.WindowProcessor).Clone))
 	})
 	t.Run("TimeoutDrop", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TimeoutDrop(), canonical.SizeOf(0, 0), model.TimeoutDropToWire, model.TimeoutDropFromWire, (*model.TimeoutDrop).Equal, (*model.TimeoutDrop).Clone))

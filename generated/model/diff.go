@@ -1036,6 +1036,20 @@ func (a *WindowProcessor) diff(b *WindowProcessor, path string, changes []Change
 			Path:   path + "session",
 		})
 	}
+	if !a.Calendar.Equal(b.Calendar) {
+		changes = append(changes, Change{
+			Aspect: "window model",
+			Level:  LevelEntityPause,
+			Path:   path + "calendar",
+		})
+	}
+	if !a.Emit.Equal(b.Emit) {
+		changes = append(changes, Change{
+			Aspect: "window model",
+			Level:  LevelEntityPause,
+			Path:   path + "emit",
+		})
+	}
 	return changes
 }
 

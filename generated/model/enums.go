@@ -1396,6 +1396,68 @@ func ParseMatchOrder(name string) (MatchOrder, bool) {
 	return 0, false
 }
 
+// CalendarUnit: The width of a calendar window.
+type CalendarUnit uint8
+
+// Values of CalendarUnit.
+const (
+	// From midnight.
+	CalendarUnitDay CalendarUnit = iota
+	// From Monday.
+	CalendarUnitWeek
+	// From the first day.
+	CalendarUnitMonth
+	// From 1 January.
+	CalendarUnitYear
+)
+
+// calendarUnitTotal is the number of values of CalendarUnit.
+const calendarUnitTotal = 4
+
+var calendarUnitNames = [calendarUnitTotal]string{
+	"DAY",
+	"WEEK",
+	"MONTH",
+	"YEAR",
+}
+var calendarUnitTexts = [calendarUnitTotal]string{
+	"DAY",
+	"WEEK",
+	"MONTH",
+	"YEAR",
+}
+
+// Valid tells whether v is a declared value.
+func (v CalendarUnit) Valid() bool {
+	return int(v) < calendarUnitTotal
+}
+
+// String gives the name in the spec.
+func (v CalendarUnit) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("CalendarUnit(%d)", uint8(v))
+	}
+	return calendarUnitNames[v]
+}
+
+// Text gives the form that people read.
+func (v CalendarUnit) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("CalendarUnit(%d)", uint8(v))
+	}
+	return calendarUnitTexts[v]
+}
+
+// ParseCalendarUnit finds a value by the name in the spec.
+func ParseCalendarUnit(name string) (CalendarUnit, bool) {
+	for i, candidate := range calendarUnitNames {
+		if candidate == name {
+			return CalendarUnit(i), true
+		}
+	}
+	return 0, false
+}
+
 // DimensionKind: How the length of a tensor axis is known.
 type DimensionKind uint8
 

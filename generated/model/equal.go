@@ -880,6 +880,24 @@ func (a *WindowSession) Equal(b *WindowSession) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *WindowCalendar) Equal(b *WindowCalendar) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Unit == b.Unit &&
+		(a.Zone == nil) == (b.Zone == nil) && (a.Zone == nil || *a.Zone == *b.Zone)
+}
+
+// Equal compares all fields deeply.
+func (a *WindowEmit) Equal(b *WindowEmit) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Each.Equal(&b.Each) &&
+		a.TTL.Equal(b.TTL)
+}
+
+// Equal compares all fields deeply.
 func (a *RankingKey) Equal(b *RankingKey) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -928,7 +946,9 @@ func (a *WindowProcessor) Equal(b *WindowProcessor) bool {
 		a.Alignment.Equal(b.Alignment) &&
 		equalTextLists(a.Groups, b.Groups) &&
 		a.All == b.All &&
-		a.Session.Equal(b.Session)
+		a.Session.Equal(b.Session) &&
+		a.Calendar.Equal(b.Calendar) &&
+		a.Emit.Equal(b.Emit)
 }
 
 // Equal compares all fields deeply.

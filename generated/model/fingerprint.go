@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "b4535d1004224b0141b6e34837abc691268bc86e021116922a8662a27911eda3"
+const Fingerprint = "21ba286c8924566154030d10cee9af1bca395bf0cf1e0722ed186908dc6e9f04"

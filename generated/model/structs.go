@@ -1138,8 +1138,8 @@ func (m *Reorderer) ModelKey() Key {
 	}
 }
 
-// WindowBound: A bound of WIDTH or STEP; a zero part is not written. WIDTH ALL has neither bound,
-// and sessions have no STEP.
+// WindowBound: A bound of WIDTH or STEP; a zero part is not written. WIDTH ALL and calendar
+// windows have neither bound, and sessions have no STEP.
 type WindowBound struct {
 	// Messages: Row count; 0 when absent.
 	Messages uint64
@@ -1165,6 +1165,24 @@ type WindowSession struct {
 	Gap Duration
 	// Lateness: How far the watermark must have passed the end of a session.
 	Lateness Duration
+}
+
+// WindowCalendar: WIDTH DAY, WEEK, MONTH or YEAR: a row belongs to the window that starts at
+// date_trunc of its time.
+type WindowCalendar struct {
+	// Unit: The width.
+	Unit CalendarUnit
+	// Zone: IN: the IANA name of a time zone; UTC when absent.
+	Zone *string
+}
+
+// WindowEmit: EMIT EACH: the window emits the current row of each group that has changed, and
+// saves its aggregates instead of its rows.
+type WindowEmit struct {
+	// Each: The longest time from a change of a group to its row.
+	Each Duration
+	// TTL: WIDTH ALL forgets a group that has had no row for so long; never when absent.
+	TTL *Duration
 }
 
 // RankingKey: One item of ORDER BY; nulls come last in both directions.
@@ -1233,6 +1251,10 @@ type WindowProcessor struct {
 	All bool
 	// Session: Present for GAP; Width then holds a duration.
 	Session *WindowSession
+	// Calendar: Present for a calendar window; Alignment then holds its lateness.
+	Calendar *WindowCalendar
+	// Emit: Absent for a window that emits only when it closes.
+	Emit *WindowEmit
 }
 
 // ModelKind gives the kind of this Model.

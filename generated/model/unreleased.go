@@ -13,6 +13,18 @@ func (v TensorElement) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *WindowProcessor) Unreleased() string {
+	if v.Calendar != nil {
+		return "WindowProcessor.Calendar"
+	}
+	if v.Emit != nil {
+		return "WindowProcessor.Emit"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Tensor) Unreleased() string {
 	if name := v.Element.Unreleased(); name != "" {
 		return name
@@ -86,6 +98,8 @@ func (v *Ingestor) Unreleased() string {
 func UnreleasedModel(v Model) string {
 	switch v := v.(type) {
 	case *Ingestor:
+		return v.Unreleased()
+	case *WindowProcessor:
 		return v.Unreleased()
 	case *Inferencer:
 		return v.Unreleased()

@@ -1981,6 +1981,48 @@ func WindowSessionFromWire(d *canonical.Decoder, v *WindowSession) {
 	}
 }
 
+// WindowCalendarToWire fills the wire form of the record.
+func WindowCalendarToWire(e *canonical.Encoder, v *WindowCalendar) {
+	e.Enum("unit", 0, uint8(v.Unit), 4)
+	if v.Zone != nil {
+		e.Bool(16, true)
+		e.Text("zone", 0, *v.Zone)
+	}
+}
+
+// WindowCalendarFromWire reads the wire form of the record.
+func WindowCalendarFromWire(d *canonical.Decoder, v *WindowCalendar) {
+	v.Unit = CalendarUnit(d.Enum("unit", 0, 4))
+	if d.Bool(16) {
+		v.Zone = new(d.Text("zone", 0))
+	}
+}
+
+// WindowEmitToWire fills the wire form of the record.
+func WindowEmitToWire(e *canonical.Encoder, v *WindowEmit) {
+	if e.Enter("each", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Each)
+		e.Leave()
+	}
+	if v.TTL != nil && e.Enter("ttl", 1, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, v.TTL)
+		e.Leave()
+	}
+}
+
+// WindowEmitFromWire reads the wire form of the record.
+func WindowEmitFromWire(d *canonical.Decoder, v *WindowEmit) {
+	if d.Enter("each", 0) {
+		DurationFromWire(d, &v.Each)
+		d.Leave()
+	}
+	if d.Has(1) && d.Enter("ttl", 1) {
+		v.TTL = new(Duration)
+		DurationFromWire(d, v.TTL)
+		d.Leave()
+	}
+}
+
 // RankingKeyToWire fills the wire form of the record.
 func RankingKeyToWire(e *canonical.Encoder, v *RankingKey) {
 	if e.Enter("value", 0, canonical.UnionSize()) {
@@ -2117,6 +2159,14 @@ func WindowProcessorToWire(e *canonical.Encoder, v *WindowProcessor) {
 		WindowSessionToWire(e, v.Session)
 		e.Leave()
 	}
+	if v.Calendar != nil && e.Enter("calendar", 12, canonical.SizeOf(1, 1)) {
+		WindowCalendarToWire(e, v.Calendar)
+		e.Leave()
+	}
+	if v.Emit != nil && e.Enter("emit", 13, canonical.SizeOf(0, 2)) {
+		WindowEmitToWire(e, v.Emit)
+		e.Leave()
+	}
 }
 
 // WindowProcessorFromWire reads the wire form of the record.
@@ -2172,6 +2222,16 @@ func WindowProcessorFromWire(d *canonical.Decoder, v *WindowProcessor) {
 	if d.Has(11) && d.Enter("session", 11) {
 		v.Session = new(WindowSession)
 		WindowSessionFromWire(d, v.Session)
+		d.Leave()
+	}
+	if d.Has(12) && d.Enter("calendar", 12) {
+		v.Calendar = new(WindowCalendar)
+		WindowCalendarFromWire(d, v.Calendar)
+		d.Leave()
+	}
+	if d.Has(13) && d.Enter("emit", 13) {
+		v.Emit = new(WindowEmit)
+		WindowEmitFromWire(d, v.Emit)
 		d.Leave()
 	}
 }

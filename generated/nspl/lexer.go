@@ -66,10 +66,10 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "", "", "", "", "", "", "", "'{'", "'}'", "'['",
-		"']'", "'('", "')'", "','", "';'", "'::'", "':'", "'.'", "'-'", "'='",
-		"'!='", "'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='",
-		"'<>'", "'||'",
+		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "'{'",
+		"'}'", "'['", "']'", "'('", "')'", "','", "';'", "'::'", "':'", "'.'",
+		"'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'",
+		"'%'", "'=='", "'<>'", "'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -125,16 +125,16 @@ func nspllexerLexerInit() {
 		"REVOKE", "TOKEN", "TOKENS", "USERS", "MODELS", "REBALANCE", "ROTO_0_13",
 		"CURSOR", "NEWER", "NEXT", "PAGE", "STREAM", "COMPRESSION", "FOLDER",
 		"GZIP", "LINES", "NONE", "PARQUET", "PARTITION", "SNAPPY", "ZSTD", "GRAPH",
-		"TRAFFIC", "ERRORS", "INSTANCE", "PARTITIONS", "PER", "NO", "CASE",
-		"WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT",
-		"RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32",
-		"UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL",
-		"QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE",
-		"LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS", "RIGHT_PARENTHESIS",
-		"COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT", "MINUS", "EQUAL",
-		"NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL", "LESS_OR_EQUAL",
-		"PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL", "LESS_OR_GREATER",
-		"DOUBLE_BAR", "UNKNOWN",
+		"TRAFFIC", "ERRORS", "INSTANCE", "PARTITIONS", "PER", "NO", "DAY", "WEEK",
+		"MONTH", "YEAR", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA",
+		"PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16",
+		"UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8",
+		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
+		"RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS",
+		"RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT",
+		"MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
+		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL",
+		"LESS_OR_GREATER", "DOUBLE_BAR", "UNKNOWN",
 	}
 	staticData.RuleNames = []string{
 		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
@@ -146,7 +146,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 445, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 449, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -165,11 +165,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 414, 3, 415, 5, 416, 7, 417, 9, 418, 11, 419,
-		13, 420, 15, 421, 17, 422, 19, 423, 21, 424, 23, 425, 25, 426, 27, 427,
-		29, 428, 31, 429, 33, 430, 35, 431, 37, 432, 39, 433, 41, 434, 43, 435,
-		45, 436, 47, 437, 49, 438, 51, 439, 53, 440, 55, 441, 57, 442, 59, 443,
-		61, 444, 63, 445, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 418, 3, 419, 5, 420, 7, 421, 9, 422, 11, 423,
+		13, 424, 15, 425, 17, 426, 19, 427, 21, 428, 23, 429, 25, 430, 27, 431,
+		29, 432, 31, 433, 33, 434, 35, 435, 37, 436, 39, 437, 41, 438, 43, 439,
+		45, 440, 47, 441, 49, 442, 51, 443, 53, 444, 55, 445, 57, 446, 59, 447,
+		61, 448, 63, 449, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -667,58 +667,62 @@ const (
 	NsplLexerPARTITIONS        = 391
 	NsplLexerPER               = 392
 	NsplLexerNO                = 393
-	NsplLexerCASE              = 394
-	NsplLexerWHEN              = 395
-	NsplLexerTHEN              = 396
-	NsplLexerELSE              = 397
-	NsplLexerEND               = 398
-	NsplLexerINPUT             = 399
-	NsplLexerMETADATA          = 400
-	NsplLexerPARTIAL_OUTPUT    = 401
-	NsplLexerRELAY_STATE       = 402
-	NsplLexerUINT8             = 403
-	NsplLexerINT8              = 404
-	NsplLexerUINT16            = 405
-	NsplLexerINT16             = 406
-	NsplLexerUINT32            = 407
-	NsplLexerINT32             = 408
-	NsplLexerUINT64            = 409
-	NsplLexerINT64             = 410
-	NsplLexerFLOAT32           = 411
-	NsplLexerFLOAT64           = 412
-	NsplLexerUTF8              = 413
-	NsplLexerWORD              = 414
-	NsplLexerNUMERAL           = 415
-	NsplLexerQUOTED            = 416
-	NsplLexerDOLLAR_QUOTED     = 417
-	NsplLexerSPACE             = 418
-	NsplLexerCOMMENT           = 419
-	NsplLexerLEFT_BRACE        = 420
-	NsplLexerRIGHT_BRACE       = 421
-	NsplLexerLEFT_BRACKET      = 422
-	NsplLexerRIGHT_BRACKET     = 423
-	NsplLexerLEFT_PARENTHESIS  = 424
-	NsplLexerRIGHT_PARENTHESIS = 425
-	NsplLexerCOMMA             = 426
-	NsplLexerSEMICOLON         = 427
-	NsplLexerSCOPE_MARK        = 428
-	NsplLexerCOLON             = 429
-	NsplLexerDOT               = 430
-	NsplLexerMINUS             = 431
-	NsplLexerEQUAL             = 432
-	NsplLexerNOT_EQUAL         = 433
-	NsplLexerGREATER           = 434
-	NsplLexerLESS              = 435
-	NsplLexerGREATER_OR_EQUAL  = 436
-	NsplLexerLESS_OR_EQUAL     = 437
-	NsplLexerPLUS              = 438
-	NsplLexerSTAR              = 439
-	NsplLexerSLASH             = 440
-	NsplLexerPERCENT           = 441
-	NsplLexerDOUBLE_EQUAL      = 442
-	NsplLexerLESS_OR_GREATER   = 443
-	NsplLexerDOUBLE_BAR        = 444
-	NsplLexerUNKNOWN           = 445
+	NsplLexerDAY               = 394
+	NsplLexerWEEK              = 395
+	NsplLexerMONTH             = 396
+	NsplLexerYEAR              = 397
+	NsplLexerCASE              = 398
+	NsplLexerWHEN              = 399
+	NsplLexerTHEN              = 400
+	NsplLexerELSE              = 401
+	NsplLexerEND               = 402
+	NsplLexerINPUT             = 403
+	NsplLexerMETADATA          = 404
+	NsplLexerPARTIAL_OUTPUT    = 405
+	NsplLexerRELAY_STATE       = 406
+	NsplLexerUINT8             = 407
+	NsplLexerINT8              = 408
+	NsplLexerUINT16            = 409
+	NsplLexerINT16             = 410
+	NsplLexerUINT32            = 411
+	NsplLexerINT32             = 412
+	NsplLexerUINT64            = 413
+	NsplLexerINT64             = 414
+	NsplLexerFLOAT32           = 415
+	NsplLexerFLOAT64           = 416
+	NsplLexerUTF8              = 417
+	NsplLexerWORD              = 418
+	NsplLexerNUMERAL           = 419
+	NsplLexerQUOTED            = 420
+	NsplLexerDOLLAR_QUOTED     = 421
+	NsplLexerSPACE             = 422
+	NsplLexerCOMMENT           = 423
+	NsplLexerLEFT_BRACE        = 424
+	NsplLexerRIGHT_BRACE       = 425
+	NsplLexerLEFT_BRACKET      = 426
+	NsplLexerRIGHT_BRACKET     = 427
+	NsplLexerLEFT_PARENTHESIS  = 428
+	NsplLexerRIGHT_PARENTHESIS = 429
+	NsplLexerCOMMA             = 430
+	NsplLexerSEMICOLON         = 431
+	NsplLexerSCOPE_MARK        = 432
+	NsplLexerCOLON             = 433
+	NsplLexerDOT               = 434
+	NsplLexerMINUS             = 435
+	NsplLexerEQUAL             = 436
+	NsplLexerNOT_EQUAL         = 437
+	NsplLexerGREATER           = 438
+	NsplLexerLESS              = 439
+	NsplLexerGREATER_OR_EQUAL  = 440
+	NsplLexerLESS_OR_EQUAL     = 441
+	NsplLexerPLUS              = 442
+	NsplLexerSTAR              = 443
+	NsplLexerSLASH             = 444
+	NsplLexerPERCENT           = 445
+	NsplLexerDOUBLE_EQUAL      = 446
+	NsplLexerLESS_OR_GREATER   = 447
+	NsplLexerDOUBLE_BAR        = 448
+	NsplLexerUNKNOWN           = 449
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

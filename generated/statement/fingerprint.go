@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "a30b9ad4dd7b521cea1613e79adba8824a7b56a58851674a90d5ea513d0f4763"
+const Fingerprint = "eb4697d58ef3f911e3fc7d276f6b8a2c1f8d06300657e65a6e4194605f0d0b5b"

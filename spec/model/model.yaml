@@ -92,6 +92,9 @@ enums:
   - name: MatchOrder
     doc: Which of several partners a correlator takes.
     values: [{name: EARLIEST, doc: The earliest.}, {name: LATEST, doc: The latest.}]
+  - name: CalendarUnit
+    doc: The width of a calendar window.
+    values: [{name: DAY, doc: From midnight.}, {name: WEEK, doc: From Monday.}, {name: MONTH, doc: From the first day.}, {name: YEAR, doc: From 1 January.}]
   - name: DimensionKind
     doc: How the length of a tensor axis is known.
     values: [{name: FIXED, doc: Written.}, {name: DYNAMIC, doc: By the value.}, {name: BATCH, doc: By the number of rows.}]

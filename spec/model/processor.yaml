@@ -48,7 +48,7 @@ structs:
       - {name: States, type: "[]StateDependency", quiesce: ENTITY_PAUSE, aspect: materialized dependencies, doc: Dependencies in written order.}
       - {name: Routes, type: "[]Route", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
   - name: WindowBound
-    doc: A bound of WIDTH or STEP; a zero part is not written. WIDTH ALL has neither bound, and sessions have no STEP.
+    doc: A bound of WIDTH or STEP; a zero part is not written. WIDTH ALL and calendar windows have neither bound, and sessions have no STEP.
     fields:
       - {name: Messages, type: u64, bound: Count, doc: Row count; 0 when absent.}
       - {name: Duration, type: "?Duration", doc: Event time span.}
@@ -63,6 +63,16 @@ structs:
     fields:
       - {name: Gap, type: Duration, doc: A row that lies so far behind the last one begins a new session.}
       - {name: Lateness, type: Duration, doc: How far the watermark must have passed the end of a session.}
+  - name: WindowCalendar
+    doc: "WIDTH DAY, WEEK, MONTH or YEAR: a row belongs to the window that starts at date_trunc of its time."
+    fields:
+      - {name: Unit, type: CalendarUnit, doc: The width.}
+      - {name: Zone, type: "?string", doc: "IN: the IANA name of a time zone; UTC when absent."}
+  - name: WindowEmit
+    doc: "EMIT EACH: the window emits the current row of each group that has changed, and saves its aggregates instead of its rows."
+    fields:
+      - {name: Each, type: Duration, doc: The longest time from a change of a group to its row.}
+      - {name: TTL, type: "?Duration", doc: WIDTH ALL forgets a group that has had no row for so long; never when absent.}
   - name: RankingKey
     doc: One item of ORDER BY; nulls come last in both directions.
     fields: [{name: Value, type: Expression, doc: A scalar of the finished row.}, {name: Descending, type: bool, doc: DESC.}]
@@ -98,6 +108,8 @@ structs:
       - {name: Groups, type: "[]string", pattern: name, quiesce: ENTITY_PAUSE, aspect: window model, doc: "GROUP BY: fields of the input. A route that does not set the field of the same name gets their values there."}
       - {name: All, type: bool, quiesce: ENTITY_PAUSE, aspect: window model, doc: "WIDTH ALL: one window that the end of the input closes."}
       - {name: Session, type: "?WindowSession", quiesce: ENTITY_PAUSE, aspect: window model, doc: Present for GAP; Width then holds a duration.}
+      - {name: Calendar, type: "?WindowCalendar", quiesce: ENTITY_PAUSE, aspect: window model, doc: Present for a calendar window; Alignment then holds its lateness.}
+      - {name: Emit, type: "?WindowEmit", quiesce: ENTITY_PAUSE, aspect: window model, doc: Absent for a window that emits only when it closes.}
   - name: TimeoutDrop
     doc: A row without partner is dropped.
     fields: []

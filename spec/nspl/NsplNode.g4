@@ -47,8 +47,11 @@ createWindow
     : WINDOW PROCESSOR freshName FROM inputs filter? windowExtent branching? stateDependency*
       windowRoute+
     ;
-// The checks behind the grammar say which windows take GROUP BY.
-windowExtent : ( WIDTH ( ALL | windowBounds windowStep? windowAlignment? ) | windowSession ) groupBy? ;
+// The checks behind the grammar say which windows take GROUP BY and EMIT EACH.
+windowExtent
+    : ( WIDTH ( ALL | windowCalendar | windowBounds windowStep? windowAlignment? ) | windowSession ) groupBy? emitEach?
+    ;
+windowCalendar : ( DAY | WEEK | MONTH | YEAR ) ( IN QUOTED )? ( windowLateness | LATENESS ALL )? ;
 windowStep : STEP windowBounds ;
 windowAlignment : ALIGNED windowOffset? ( windowLateness | LATENESS ALL )? ;
 windowOffset : OFFSET duration ;
@@ -56,6 +59,8 @@ windowLateness : LATENESS duration ;
 windowSession : GAP duration sessionWidth? windowLateness? ;
 sessionWidth : WIDTH durationBound ;
 groupBy : GROUP BY field ( ',' field )* ;
+emitEach : EMIT EACH duration groupTtl? ;
+groupTtl : TTL duration ;
 ranking : ORDER BY rankingKey ( ',' rankingKey )* ( LIMIT count )? ( RANK AS freshField )? ;
 rankingKey : expr ( ASC | DESC )? ;
 windowBounds

@@ -7,11 +7,11 @@ orReplace : OR REPLACE ;
 attachment : ATTACHED | DETACHED ;
 
 // Quantities. Ranges and units are checked when the model is built, so that a fault names them.
-// MIN is the only keyword that is also a unit.
+// Some keywords are also units.
 count : NUMERAL ;
 unsigned : NUMERAL ;
 duration : NUMERAL durationUnit ;
-durationUnit : WORD | MIN ;
+durationUnit : WORD | MIN | DAY | WEEK | MONTH | YEAR ;
 byteSize : NUMERAL byteUnit ;
 byteUnit : WORD ;
 

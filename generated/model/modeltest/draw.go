@@ -1608,6 +1608,40 @@ func DrawWindowSession(t *rapid.T, depth int) *model.WindowSession {
 	}
 }
 
+// WindowCalendar draws values of any shape.
+func WindowCalendar() *rapid.Generator[*model.WindowCalendar] {
+	return rapid.Custom(func(t *rapid.T) *model.WindowCalendar {
+		return DrawWindowCalendar(t, canonicaltest.Depth)
+	})
+}
+
+// DrawWindowCalendar draws a value that nests freely for depth levels.
+func DrawWindowCalendar(t *rapid.T, depth int) *model.WindowCalendar {
+	return &model.WindowCalendar{
+		Unit: model.CalendarUnit(rapid.Uint8Range(0, 3).Draw(t, "Unit")),
+		Zone: canonicaltest.Pointer(t, "Zone", true, func() string {
+			return canonicaltest.Text().Draw(t, "Zone")
+		}),
+	}
+}
+
+// WindowEmit draws values of any shape.
+func WindowEmit() *rapid.Generator[*model.WindowEmit] {
+	return rapid.Custom(func(t *rapid.T) *model.WindowEmit {
+		return DrawWindowEmit(t, canonicaltest.Depth)
+	})
+}
+
+// DrawWindowEmit draws a value that nests freely for depth levels.
+func DrawWindowEmit(t *rapid.T, depth int) *model.WindowEmit {
+	return &model.WindowEmit{
+		Each: *DrawDuration(t, depth-1),
+		TTL: canonicaltest.Maybe(t, "TTL", depth > 0, func() *model.Duration {
+			return DrawDuration(t, depth-1)
+		}),
+	}
+}
+
 // RankingKey draws values of any shape.
 func RankingKey() *rapid.Generator[*model.RankingKey] {
 	return rapid.Custom(func(t *rapid.T) *model.RankingKey {
@@ -1704,6 +1738,12 @@ func DrawWindowProcessor(t *rapid.T, depth int) *model.WindowProcessor {
 		All: rapid.Bool().Draw(t, "All"),
 		Session: canonicaltest.Maybe(t, "Session", depth > 0, func() *model.WindowSession {
 			return DrawWindowSession(t, depth-1)
+		}),
+		Calendar: canonicaltest.Maybe(t, "Calendar", depth > 0, func() *model.WindowCalendar {
+			return DrawWindowCalendar(t, depth-1)
+		}),
+		Emit: canonicaltest.Maybe(t, "Emit", depth > 0, func() *model.WindowEmit {
+			return DrawWindowEmit(t, depth-1)
 		}),
 	}
 }

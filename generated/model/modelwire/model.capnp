@@ -342,6 +342,18 @@ enum MatchOrder {
   # The latest.
 }
 
+enum CalendarUnit {
+  # The width of a calendar window.
+  day @0;
+  # From midnight.
+  week @1;
+  # From Monday.
+  month @2;
+  # From the first day.
+  year @3;
+  # From 1 January.
+}
+
 enum DimensionKind {
   # How the length of a tensor axis is known.
   fixed @0;
@@ -1272,8 +1284,8 @@ struct Reorderer {
 }
 
 struct WindowBound {
-  # A bound of WIDTH or STEP; a zero part is not written. WIDTH ALL has neither bound, and sessions
-  # have no STEP.
+  # A bound of WIDTH or STEP; a zero part is not written. WIDTH ALL and calendar windows have
+  # neither bound, and sessions have no STEP.
   messages @0 :UInt64;
   # Row count; 0 when absent.
   duration @1 :Duration;
@@ -1297,6 +1309,26 @@ struct WindowSession {
   # A row that lies so far behind the last one begins a new session.
   lateness @1 :Duration;
   # How far the watermark must have passed the end of a session.
+}
+
+struct WindowCalendar {
+  # WIDTH DAY, WEEK, MONTH or YEAR: a row belongs to the window that starts at date_trunc of its
+  # time.
+  unit @0 :CalendarUnit;
+  # The width.
+  zonePresent @1 :Bool;
+  # Whether zone has a value.
+  zone @2 :Text;
+  # IN: the IANA name of a time zone; UTC when absent.
+}
+
+struct WindowEmit {
+  # EMIT EACH: the window emits the current row of each group that has changed, and saves its
+  # aggregates instead of its rows.
+  each @0 :Duration;
+  # The longest time from a change of a group to its row.
+  ttl @1 :Duration;
+  # WIDTH ALL forgets a group that has had no row for so long; never when absent.
 }
 
 struct RankingKey {
@@ -1365,6 +1397,10 @@ struct WindowProcessor {
   # WIDTH ALL: one window that the end of the input closes.
   session @13 :WindowSession;
   # Present for GAP; Width then holds a duration.
+  calendar @14 :WindowCalendar;
+  # Present for a calendar window; Alignment then holds its lateness.
+  emit @15 :WindowEmit;
+  # Absent for a window that emits only when it closes.
 }
 
 struct TimeoutDrop {

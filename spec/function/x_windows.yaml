@@ -1,0 +1,9 @@
+# Release 1 named saved state by the numbers of functions, so later ones stand in files that sort last.
+group: window_statistics
+functions:
+  - {name: window_version, signatures: ["() -> I64"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "A number that grows with each emission of a window with EMIT EACH: the domain time in nanoseconds, or the last number plus one if that is greater."}
+  - {name: window_closed, signatures: ["() -> BOOL"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Whether the row is the final one of its group, which a window with EMIT EACH emits when it closes."}
+  - {name: approx_count_distinct, signatures: ["(S) -> I64"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Estimate of count_distinct in bounded memory; the manual states [its error](../manual/aggregates.md#approximate-aggregates)."}
+  - {name: approx_percentile, signatures: ["(num, const num) -> F64"], null_rule: never, volatility: stable, may_error: true, aggregate: true, contexts: [WindowSet], supported: true, doc: "Estimate of a percentile from 0 to 100 in bounded memory; the manual states [its error](../manual/aggregates.md#approximate-aggregates)."}
+  - {name: corr, signatures: ["(num, num) -> F64"], null_rule: always, volatility: stable, may_error: true, aggregate: true, contexts: [WindowSet], supported: true, doc: "Pearson's correlation over the rows in which neither argument is null; null if either has only one value."}
+  - {name: covar_samp, signatures: ["(num, num) -> F64"], null_rule: always, volatility: stable, may_error: true, aggregate: true, contexts: [WindowSet], supported: true, doc: "Sample covariance (divided by n - 1) over the rows in which neither argument is null; null for a single row."}
