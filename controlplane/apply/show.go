@@ -40,8 +40,12 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
 			d.Replaced = append(d.Replaced, diagram.Key(key))
 		}
 		at := slices.IndexFunc(d.Changes, func(c document.Change) bool { return diagram.Key(key) == document.Key{Kind: c.Kind, Name: c.Name} })
-		if carry.AddsNulls() && at >= 0 {
+		switch {
+		case at < 0:
+		case carry.AddsNulls():
 			d.Changes[at].Note = "open windows keep their rows, in which a new argument is null"
+		case carry.AddsAggregates:
+			d.Changes[at].Note = "its groups stay, and a new aggregate counts only the rows from now on"
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
+	"nervix/grammar/quantity"
 )
 
 // Warnings returns what the last script may do otherwise than it seems to say. None of it is a mistake.
@@ -51,7 +52,7 @@ func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 	if whole, exists := graph.Find(m.ModelKey()); exists && (create.Short != nil || create.OpenMode || contract.LacksKey(m)) {
 		m = whole
 	}
-	all := unsetFields(graph, m)
+	all := append(unsetFields(graph, m), versionWarnings(graph, m)...)
 	if client, is := m.(*model.Client); is && !registry.HasMask(m) {
 		for _, warning := range append(clientcheck.Warnings(m), clientcheck.Unread(graph, client)...) {
 			all = append(all, warning)
@@ -59,6 +60,9 @@ func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 	}
 	if window, is := m.(*model.WindowProcessor); is {
 		all = append(all, emptyAggregates(graph, window)...)
+		if width := window.Width.Duration; width != nil && window.Alignment != nil && quantity.IsCalendar(width.Text) {
+			all = append(all, &failure.FixedMonth{Width: width.Text, Place: failure.AtPath("width.duration")})
+		}
 	}
 	if stored, _ := graph.Find(m.ModelKey()); stored != nil && m.ModelKey().Kind == model.KindIngestor {
 		all = append(all, PaceWarnings(graph, stored.(*model.Ingestor))...) // it may have kept a mode that the statement leaves out

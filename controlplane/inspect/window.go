@@ -39,7 +39,7 @@ func (d *description) window(m *model.WindowProcessor) {
 		}
 	}
 	d.retained()
-	if local, _ := d.local(); local.Running && m.Width.Duration != nil {
+	if local, _ := d.local(); local.Running && (m.Width.Duration != nil || m.Calendar != nil) {
 		d.line("late_rows", local.Late)
 		if local.Watermark != nil {
 			d.line("watermark", string(instant.Append(nil, *local.Watermark)))
@@ -52,6 +52,9 @@ func (d *description) extent(m *model.WindowProcessor) {
 	switch {
 	case m.All:
 		d.line("width", "ALL")
+	case m.Calendar != nil:
+		d.line("width", m.Calendar.Unit.String())
+		d.line("zone", *cmp.Or(m.Calendar.Zone, new("UTC")))
 	case m.Session != nil:
 		d.line("gap", m.Session.Gap.Text)
 		d.line("width", bound(m.Width))
@@ -66,10 +69,20 @@ func (d *description) extent(m *model.WindowProcessor) {
 		if aligned.LatenessAll {
 			lateness = "ALL"
 		}
-		d.line("aligned", "OFFSET "+cmp.Or(aligned.Offset, none).Text+" LATENESS "+lateness)
+		if m.Calendar != nil {
+			d.line("lateness", lateness)
+		} else {
+			d.line("aligned", "OFFSET "+cmp.Or(aligned.Offset, none).Text+" LATENESS "+lateness)
+		}
 	}
 	if len(m.Groups) > 0 {
 		d.line("group by", strings.Join(m.Groups, ", "))
+	}
+	if m.Emit != nil {
+		d.line("emit each", m.Emit.Each.Text)
+		if m.Emit.TTL != nil {
+			d.line("ttl", m.Emit.TTL.Text)
+		}
 	}
 }
 
@@ -102,6 +115,7 @@ var storages = map[string]string{
 	"percentile_linear_histogram": "linear histogram", "avg": "sum", "stddev": "sequence", "count_distinct": "sorted map",
 	"count_if": "counter", "bool_and": "sorted map", "bool_or": "sorted map", "arg_min": "sorted map", "arg_max": "sorted map",
 	"var_pop": "sequence", "var_samp": "sequence", "stddev_pop": "sequence", "stddev_samp": "sequence", "median": "sequence", "percentile": "sequence", "collect": "sequence",
+	"approx_count_distinct": "hyperloglog", "approx_percentile": "logarithmic histogram", "corr": "moments", "covar_samp": "moments",
 }
 
 // structuresOf lists the accumulators that the aggregates of all routes share, in order of first
@@ -117,6 +131,12 @@ func structuresOf(m *model.WindowProcessor) []*structure {
 			used := &structure{storage: storages[call.Function], input: "*"}
 			if len(call.Arguments) > 0 {
 				used.input = grammar.RenderExpr(call.Arguments[0])
+			}
+			switch {
+			case used.storage == "moments" && len(call.Arguments) > 1:
+				used.input += ", " + grammar.RenderExpr(call.Arguments[1])
+			case m.Emit != nil && (used.storage == "sequence" || used.storage == "sorted map" && call.Function != "count_distinct"):
+				used.storage = "summary" // no row leaves such a window, so it keeps none
 			}
 			for _, argument := range call.Arguments[min(2, len(call.Arguments)):] {
 				used.histogram = append(used.histogram, constant(argument))

@@ -61,7 +61,7 @@ func write(text *strings.Builder, e typing.Expression) {
 	case *typing.Lookup:
 		head = "lookup " + strconv.Quote(e.Map.Name) + " " + strconv.FormatUint(uint64(e.Field), 10)
 	case *typing.Aggregate:
-		if head = "aggregate " + e.Function.String(); e.Function == revision.AggregateQuantile {
+		if head = "aggregate " + e.Function.String(); e.Function == revision.AggregateQuantile || e.Function == revision.AggregateApproxPercentile {
 			head += " " + strconv.FormatFloat(e.Percent, 'g', -1, 64)
 		}
 	case *typing.Percentile:

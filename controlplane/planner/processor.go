@@ -10,6 +10,7 @@ import (
 	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/revision"
+	"nervix/runtime/store/statename"
 )
 
 // processor plans a relay-consuming processor. The accumulators of a window are known once its
@@ -72,6 +73,12 @@ func (l *operationLowering) VisitWindow(m *contract.Window) {
 	}
 	if m.Session != nil {
 		l.saved = append(l.saved, fmt.Sprintf("GAP %d ns", m.Session.Gap.Nanoseconds))
+	}
+	if in := calendar(m.Calendar); in != nil {
+		l.saved = append(l.saved, fmt.Sprintf("CALENDAR %s IN %q", in.Unit, in.Zone))
+	}
+	if m.Emit != nil {
+		l.saved = append(l.saved, statename.KeepsAggregates)
 	}
 	for _, group := range m.Groups {
 		l.saved = append(l.saved, "GROUP BY "+structure(group.Argument))

@@ -2,6 +2,7 @@ package planner
 
 import (
 	"fmt"
+	"slices"
 
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/contract"
@@ -21,6 +22,8 @@ type accumulators struct {
 	list      []revision.Accumulator
 	indexes   map[string]uint32
 	arguments []typing.Expression
+	// required are the columns that have a value in every window with rows.
+	required []uint32
 	// meaning lists what was collected, in the order of the columns that saved state has.
 	meaning []string
 }
@@ -33,6 +36,10 @@ func (a *accumulators) aggregate(e *typing.Aggregate) uint32 {
 	return a.column(e, e.Argument, revision.Accumulator{Aggregate: e.Function, Percent: e.Percent})
 }
 
+var withoutArgument = []revision.Aggregate{
+	revision.AggregateRows, revision.AggregateWindowStart, revision.AggregateWindowEnd, revision.AggregateWindowVersion, revision.AggregateWindowClosed,
+}
+
 // column returns the index of an aggregate over an argument in the AGGREGATE source.
 func (a *accumulators) column(e, argument typing.Expression, made revision.Accumulator) uint32 {
 	key, fresh := structure(e), false
@@ -42,11 +49,14 @@ func (a *accumulators) column(e, argument typing.Expression, made revision.Accum
 	}
 	column := uint32(len(a.list))
 	made.Type = *kindOf(e).Clone()
-	if made.Aggregate != revision.AggregateWindowStart && made.Aggregate != revision.AggregateWindowEnd && made.Aggregate != revision.AggregateRows {
+	if !slices.Contains(withoutArgument, made.Aggregate) {
 		made.Argument = a.argument(argument, fresh)
 	}
 	if by, is := e.(*typing.Aggregate); is && by.By != nil {
 		made.By = a.argument(by.By, fresh)
+	}
+	if !e.Facts().Nullable && !typing.MayBeEmpty(e) {
+		a.required = append(a.required, column)
 	}
 	a.list = append(a.list, made)
 	a.columns[key] = column
@@ -68,12 +78,18 @@ func (a *accumulators) argument(e typing.Expression, fresh bool) uint32 {
 
 // window returns the operation after all routes were lowered.
 func (a *accumulators) window(t *tables, m *contract.Window) *revision.WindowProcessor {
-	lowered := &revision.WindowProcessor{Width: bound(m.Width), Step: bound(m.Step), Alignment: alignment(m), UntilEnd: m.UntilEnd}
+	lowered := &revision.WindowProcessor{Width: bound(m.Width), Step: bound(m.Step), Alignment: alignment(m), Calendar: calendar(m.Calendar), UntilEnd: m.UntilEnd}
 	for _, group := range m.Groups {
 		lowered.Groups = append(lowered.Groups, a.aggregate(group))
 	}
 	if m.Session != nil {
 		lowered.Gap, lowered.Alignment = m.Session.Gap.Nanoseconds, &revision.Alignment{Lateness: m.Session.Lateness.Nanoseconds}
+	}
+	if m.Emit != nil {
+		lowered.Emit = &revision.Emit{Interval: m.Emit.Each.Nanoseconds, Required: a.required}
+		if m.Emit.TTL != nil {
+			lowered.Emit.TTL = m.Emit.TTL.Nanoseconds
+		}
 	}
 	lowered.Arguments, lowered.Accumulators = t.values(a.arguments), a.list
 	for _, argument := range a.arguments {
@@ -96,6 +112,19 @@ func alignment(m *contract.Window) *revision.Alignment {
 	return lowered
 }
 
+// calendar gives UTC one spelling, so that the state of a window outlives the other.
+func calendar(m *model.WindowCalendar) *revision.Calendar {
+	if m == nil {
+		return nil
+	}
+	lowered := &revision.Calendar{}
+	lowered.Unit, _ = revision.ParseCalendarUnit(m.Unit.String())
+	if m.Zone != nil && *m.Zone != "UTC" {
+		lowered.Zone = *m.Zone
+	}
+	return lowered
+}
+
 func (t *tables) ranking(m *contract.Ranking) *revision.Ranking {
 	if m == nil {
 		return nil
@@ -112,10 +141,11 @@ func (t *tables) ranking(m *contract.Ranking) *revision.Ranking {
 // Endless lists the windows of a graph that wait for the end of their input, one failure.EndlessInput for each.
 func Endless(graph *registry.Graph) (list []error) {
 	for _, m := range graph.Models() {
-		if window, is := m.(*model.WindowProcessor); is && window.All {
-			list = append(list, &failure.EndlessInput{Node: violation.Owner(m.ModelKey()), Clause: "WIDTH ALL"})
+		if window, is := m.(*model.WindowProcessor); is && window.All && window.Emit == nil {
+			advice := "add EMIT EACH 1s for totals that update, write a duration in place of ALL"
+			list = append(list, &failure.EndlessInput{Node: violation.Owner(m.ModelKey()), Clause: "WIDTH ALL", Advice: advice})
 		} else if is && window.Alignment != nil && window.Alignment.LatenessAll {
-			list = append(list, &failure.EndlessInput{Node: violation.Owner(m.ModelKey()), Clause: "LATENESS ALL"})
+			list = append(list, &failure.EndlessInput{Node: violation.Owner(m.ModelKey()), Clause: "LATENESS ALL", Advice: "write a duration in place of ALL"})
 		}
 	}
 	return list

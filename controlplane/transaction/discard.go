@@ -15,7 +15,7 @@ type Discard struct {
 	Rows int
 }
 
-// CountDiscards fills in Ended, and Discards and Incomplete from the rows that each node retains. Those change with every record, so they are
+// CountDiscards fills in Ended, and Discards, Incomplete and Partial from the rows that each node retains. Those change with every record, so they are
 // no part of the plan or of its basis.
 func (r *Inspection) CountDiscards(retained func(model.Key) int) {
 	keys := slices.Compact(slices.SortedFunc(slices.Values(r.emptied), registry.CompareKeys))
@@ -23,7 +23,7 @@ func (r *Inspection) CountDiscards(retained func(model.Key) int) {
 		keys = r.changes[0].Base.Keys()
 	}
 	for _, key := range keys {
-		rows, ends, nulls := retained(key), slices.Contains(r.emptied, key), false
+		rows, ends, nulls, adds := retained(key), slices.Contains(r.emptied, key), false, false
 		for _, change := range r.changes {
 			before, _ := change.Base.Find(key)
 			after, _ := change.Candidate.Find(key)
@@ -32,6 +32,7 @@ func (r *Inspection) CountDiscards(retained func(model.Key) int) {
 			}
 			carry, continues := planner.Continues(change.Base, change.Candidate, key)
 			ends, nulls = ends || !continues || quiesce.EndsOffsets(before, after), nulls || carry.AddsNulls() || carry.Replaces
+			adds = adds || carry.AddsAggregates
 		}
 		if ends {
 			r.Ended = append(r.Ended, key)
@@ -39,9 +40,12 @@ func (r *Inspection) CountDiscards(retained func(model.Key) int) {
 		if rows == 0 {
 			continue
 		}
-		if ends {
+		switch {
+		case ends:
 			r.Discards = append(r.Discards, Discard{key, rows})
-		} else if nulls {
+		case adds:
+			r.Partial = append(r.Partial, Discard{key, rows})
+		case nulls:
 			r.Incomplete = append(r.Incomplete, Discard{key, rows})
 		}
 	}

@@ -41,6 +41,9 @@ func (r *Inspection) JSON() (string, error) {
 	for _, d := range r.Incomplete {
 		whole.Report.Incomplete = append(whole.Report.Incomplete, document.RetainedRows{Node: keyOf(d.Node), Rows: d.Rows})
 	}
+	for _, d := range r.Partial {
+		whole.Report.Partial = append(whole.Report.Partial, document.RetainedRows{Node: keyOf(d.Node), Rows: d.Rows})
+	}
 	for _, f := range r.Faults {
 		whole.Report.Errors = append(whole.Report.Errors, errorOf(f))
 	}

@@ -46,8 +46,10 @@ type Inspection struct {
 	Ended []model.Key
 	// Incomplete are rows that stay, and are null in a new argument of their window or in a column that replaces another.
 	Incomplete []Discard
-	changes    []*topology.Step
-	emptied    []model.Key
+	// Partial are groups of EMIT EACH that stay, and whose new aggregate counts from the change on.
+	Partial []Discard
+	changes []*topology.Step
+	emptied []model.Key
 }
 
 // OperationReport is what one operation contributes.

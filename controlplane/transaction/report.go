@@ -43,6 +43,9 @@ func (r *Inspection) Lines() []string {
 		}
 		t.line("keeps", fmt.Sprintf("%d retained row(s) of %s; a new %s is null in them", d.Rows, keyText(d.Node), value))
 	}
+	for _, d := range r.Partial {
+		t.line("keeps", fmt.Sprintf("%d group(s) of %s; a new aggregate counts only the rows from the commit on", d.Rows, keyText(d.Node)))
+	}
 	operations, steps := r.ordered()
 	for _, o := range operations {
 		t.operation(&o)

@@ -156,6 +156,9 @@ type Part struct {
 	Connector string `json:"connector,omitempty"`
 	// OnQuiesce: of an ingestor.
 	OnQuiesce *OnQuiesce `json:"on_quiesce,omitempty"`
+	// EmitEach: the interval of a window processor with EMIT EACH, whose retained rows are its
+	// groups.
+	EmitEach string `json:"emit_each,omitempty"`
 	// Schema: of a relay.
 	Schema string `json:"schema,omitempty"`
 	// Capacity: of a relay: the batches that each consumer may queue for each concrete branch.
@@ -620,6 +623,8 @@ type Report struct {
 	Ended List[Key] `json:"state_ended,omitempty"`
 	// Incomplete: retained rows that lack a new value.
 	Incomplete List[RetainedRows] `json:"incomplete,omitempty"`
+	// Partial: groups of EMIT EACH in which a new aggregate counts from the change on.
+	Partial List[RetainedRows] `json:"partial,omitempty"`
 	// Operations: in order.
 	Operations List[Operation] `json:"operations"`
 	// Steps: in order.

@@ -89,6 +89,7 @@ objects:
       - {name: branch, type: string, omit: true, doc: The branch that it works in. Ingestors and reingestors stand outside; an emitter too.}
       - {name: connector, type: string, omit: true, doc: "The system of an ingestor or emitter, such as KAFKA."}
       - {name: on_quiesce, type: "?OnQuiesce", omit: true, doc: Of an ingestor.}
+      - {name: emit_each, type: string, omit: true, doc: "The interval of a window processor with EMIT EACH, whose retained rows are its groups."}
       - {name: schema, type: string, omit: true, doc: Of a relay.}
       - {name: capacity, type: u64, omit: true, doc: "Of a relay: the batches that each consumer may queue for each concrete branch."}
       - {name: materialized, type: bool, omit: true, doc: The relay keeps its latest rows.}
@@ -351,6 +352,7 @@ objects:
       - {name: discards, type: "[]RetainedRows", omit: true, doc: Retained rows that end.}
       - {name: state_ended, go: Ended, type: "[]Key", omit: true, doc: "The parts whose state a change or a START ends, also where that is keys, offsets or nothing yet."}
       - {name: incomplete, type: "[]RetainedRows", omit: true, doc: Retained rows that lack a new value.}
+      - {name: partial, type: "[]RetainedRows", omit: true, doc: Groups of EMIT EACH in which a new aggregate counts from the change on.}
       - {name: operations, type: "[]Operation", doc: In order.}
       - {name: steps, type: "[]Step", doc: In order.}
       - {name: output, type: "[]string", doc: The lines of the COMMIT.}

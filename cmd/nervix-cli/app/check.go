@@ -17,7 +17,7 @@ import (
 )
 
 const aboutCheck = `Check verifies the syntax, names and types of scripts, without a server. It warns about a window
-that only run and test can execute, such as one with WIDTH ALL, because a server refuses it.
+that only run and test can execute, such as WIDTH ALL without EMIT EACH, because a server refuses it.
 
 Each file is a script of its own, unless --together joins the files; the file - is standard
 input. Mistakes go to standard output: with an excerpt of the script, as lines of

@@ -19,6 +19,7 @@ import (
 	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/check"
 	"nervix/generated/failure"
+	"nervix/generated/model"
 	"nervix/grammar/quantity"
 	"nervix/runtime/guest"
 	"nervix/runtime/store/content"
@@ -49,6 +50,7 @@ graph or a file is unusable; 6 the graph needs a feature that is not implemented
 const replayExamples = `  nervix-cli run --where 'amount > 100' --set 'item = upper(item)' < orders.jsonl
   nervix-cli run access.log.gz --where 'status >= 500' --window 1m --by host
   nervix-cli run orders.csv --by item --set 'total = sum(amount)' --order 'total DESC' --limit 5
+  nervix-cli run orders.csv --window month --zone Europe/Berlin --set 'total = sum(amount)'
   nervix-cli run orders.csv --out orders.parquet
   nervix-cli run graph.nspl orders.jsonl --out large_orders
   nervix-cli run graph.nspl --in prices=prices.csv --in orders=- --out totals=totals.csv`
@@ -104,7 +106,7 @@ func (a *application) replayCommand() *cobra.Command {
 	flags.Var(&conjunction{joined: &r.short.Where}, "where", "Keeps the records for which this expression is true. May be repeated; all must be true.")
 	flags.StringArrayVar(&r.short.Set, "set", nil, "Assignments, such as 'total = price * 2', or of aggregates, such as 'n = count(*)'. May be repeated.")
 	flags.StringSliceVar(&r.short.Fields, "fields", nil, "Writes only these fields, in this order.")
-	flags.StringVar(&r.window, "window", "", "Width of windows at full units of time, such as 1m. Without --set they count records.")
+	flags.StringVar(&r.window, "window", "", "Width of windows at full units of time, such as 1m; or day, week, month or year in the zone of --zone. Without --set they count records.")
 	flags.StringVar(&r.step, "step", "", "Time from the start of one window to that of the next. Default: the width.")
 	flags.StringVar(&r.lateness, "lateness", "1m", "How long a window stays open after its end for records that are out of order. Without this flag, no record of a regular file is late.")
 	flags.StringSliceVar(&r.short.By, "by", nil, "Fields to group by, in every window or, without --window, over the whole input.")
@@ -217,21 +219,29 @@ func (r *running) configure(given func(flag string) bool) (err error) {
 	if r.job.Format, err = formatOf("--out-format", r.outFormat, datafile.Written); err != nil {
 		return err
 	}
+	if unit, is := model.ParseCalendarUnit(strings.ToUpper(r.window)); is {
+		r.short.Calendar = unit.String()
+	}
 	for _, span := range []struct {
 		flag, text string
 		to         *time.Duration
 	}{{"window", r.window, &r.short.Window}, {"step", r.step, &r.short.Step}, {"lateness", r.lateness, &r.short.Lateness}} {
+		if span.flag == "window" && r.short.Calendar != "" {
+			continue
+		}
 		parsed, err := quantity.Duration(span.text)
 		if *span.to = time.Duration(parsed.Nanoseconds); given(span.flag) && (err != nil || quantity.IsCalendar(span.text) || *span.to == 0 && span.flag != "lateness" || *span.to > mostSpan) {
-			return misuse("--%s takes a duration such as 30s, 5m or 7d, of at most 50 years; months and years have no fixed length", span.flag)
+			return misuse("--%s takes a duration such as 30s, 5m or 7d, of at most 50 years; months and years have no fixed length, and are written --window month or --window year", span.flag)
 		}
 	}
 	switch {
-	case r.short.Window == 0 && (given("step") || given("lateness")):
+	case !r.short.Windowed() && (given("step") || given("lateness")):
 		return misuse("--step and --lateness need --window")
+	case r.short.Calendar != "" && given("step"):
+		return misuse("--step does not go with the windows of a calendar; give --window a duration such as 7d")
 	case given("limit") && (r.short.Limit == 0 || strings.TrimSpace(r.short.Order) == ""):
 		return misuse("--limit is at least 1, and needs --order")
-	case r.short.Window > 0 && given("fields"):
+	case r.short.Windowed() && given("fields"):
 		return misuse("--fields does not go with --window, which writes the fields of --by and --set")
 	case given("threads") && (r.job.Threads < 1 || r.job.Threads > mostThreads):
 		return misuse("--threads is from 1 to %d", mostThreads)

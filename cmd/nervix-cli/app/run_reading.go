@@ -23,7 +23,7 @@ type reading struct {
 
 func (r *reading) declare(flags *pflag.FlagSet) {
 	flags.StringVar(&r.timeFormat, "time-format", "", "Format of timestamps, such as '%d/%m/%Y %H:%M', or the unit of numbers since 1970: s, ms, us or ns.")
-	flags.StringVar(&r.zone, "zone", "", "Time zone of timestamps without an offset, and of functions in flags, such as Europe/Berlin. Default: UTC.")
+	flags.StringVar(&r.zone, "zone", "", "Time zone of timestamps without an offset, of functions in flags and of calendar windows, such as Europe/Berlin. Default: UTC.")
 	flags.IntVar(&r.year, "year", 0, "Year of dates that have none; in a log, the year of the first line. Default: the latest year that does not put the date in the future.")
 	flags.BoolVar(&r.header, "header", false, "Reads the first row of a table as the names of its columns.")
 	flags.BoolVar(&r.noHeader, "no-header", false, "Reads the first row of a table as a record. The columns are column_1 and so on, or the fields of a graph.")

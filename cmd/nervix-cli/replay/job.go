@@ -293,7 +293,7 @@ func measuresTime(graph *revision.ExecutionRevision) bool {
 		switch operation := plan.Operation.(type) {
 		case *revision.Junction, *revision.Reingest:
 		case *revision.WindowProcessor:
-			if operation.Width.Duration > 0 {
+			if operation.Width.Duration > 0 || operation.Emit != nil && operation.Emit.TTL > 0 {
 				return true
 			}
 		default:

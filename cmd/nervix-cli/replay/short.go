@@ -27,6 +27,8 @@ type Short struct {
 	Fields []string
 	// Window is the width of aligned windows, or 0. Step is the same unless it is set.
 	Window, Step, Lateness time.Duration
+	// Calendar stands in place of Window: DAY, WEEK, MONTH or YEAR, in the zone of Times.
+	Calendar string
 	// UntilEnd stands in place of Lateness: every window waits for the end of the input.
 	UntilEnd bool
 	// By are the grouped fields. Without Window they, or an aggregate in Set, give totals.

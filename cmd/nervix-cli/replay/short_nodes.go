@@ -89,20 +89,20 @@ func (s *Short) windows(d *Drawn) (string, error) {
 		return "", usage("--fields does not go with totals, which have the fields of --by and --set")
 	}
 	if zone := s.Times.Zone; s.Window > 0 && zone.Shifts(cmp.Or(s.Step, s.Window)) {
-		d.remark("the windows begin by the clocks of UTC, and not by those of %s; without --zone, times that have no offset keep their day and hour", zone.Name())
+		advice := "without --zone, times that have no offset keep their day and hour"
+		if s.Window%(24*time.Hour) == 0 {
+			advice = "--window day and --window week follow the zone"
+		}
+		d.remark("the windows begin by the clocks of UTC, and not by those of %s; %s", zone.Name(), advice)
 	}
 	extent := "ALL"
 	var sets, groups []string
-	if s.Window > 0 {
+	if s.Windowed() {
 		lateness := span(s.Lateness)
 		if s.UntilEnd {
 			lateness = "ALL"
 		}
-		sets = []string{"window_start = window_start()"}
-		if extent = span(s.Window); s.Step != 0 {
-			extent += " STEP " + span(s.Step)
-		}
-		extent += " ALIGNED LATENESS " + lateness
+		extent, sets = s.width()+" LATENESS "+lateness, []string{"window_start = window_start()"}
 	}
 	for _, name := range s.By {
 		at, err := d.input.field("--by", name)
@@ -134,6 +134,19 @@ func (s *Short) windows(d *Drawn) (string, error) {
 		extent += " GROUP BY " + strings.Join(groups, ", ")
 	}
 	return fmt.Sprintf("CREATE WINDOW PROCESSOR result FROM records WIDTH %s INTO result%s%s;\n", extent, clause("SET", route.assignments), ranking), nil
+}
+
+// width writes the windows of time as they stand behind WIDTH.
+func (s *Short) width() string {
+	switch {
+	case s.Calendar != "" && s.Times.Zone != nil:
+		return s.Calendar + " IN '" + s.Times.Zone.Name() + "'"
+	case s.Calendar != "":
+		return s.Calendar
+	case s.Step != 0:
+		return span(s.Window) + " STEP " + span(s.Step) + " ALIGNED"
+	}
+	return span(s.Window) + " ALIGNED"
 }
 
 // span writes a duration in its largest unit.

@@ -16,7 +16,10 @@ import (
 )
 
 // Aggregates reports whether the flags describe a window processor, as far as that shows without the types of the fields.
-func (s *Short) Aggregates() bool { return s.Window > 0 || s.totals || len(s.By) > 0 }
+func (s *Short) Aggregates() bool { return s.Windowed() || s.totals || len(s.By) > 0 }
+
+// Windowed reports whether the flags describe windows of time.
+func (s *Short) Windowed() bool { return s.Window > 0 || s.Calendar != "" }
 
 // callsAggregate reports whether a junction is refused for an aggregate of --set. The name alone does not tell: sum and
 // count also take a list.

@@ -42,7 +42,7 @@ func (s *Short) timeColumns(d *Drawn) (at, clock int, err error) {
 			clock, err = d.input.field("--time", rest)
 		}
 		return at, clock, err
-	case s.Window == 0 && !(s.Aggregates() && slices.ContainsFunc(s.Set, byTime)):
+	case !s.Windowed() && !(s.Aggregates() && slices.ContainsFunc(s.Set, byTime)):
 		return -1, -1, nil
 	}
 	var found, clocks []int
@@ -55,7 +55,7 @@ func (s *Short) timeColumns(d *Drawn) (at, clock int, err error) {
 			clocks = append(clocks, i)
 		}
 	}
-	if len(found) == 0 && s.Window == 0 {
+	if len(found) == 0 && !s.Windowed() {
 		return -1, -1, nil // the rows have the order of the file
 	} else if len(found) == 0 {
 		at, err = s.timeless()
@@ -69,9 +69,9 @@ func (s *Short) timeColumns(d *Drawn) (at, clock int, err error) {
 	case s.columns[at].Days && len(clocks) == 1 && timeLike.MatchString(s.columns[clocks[0]].field):
 		d.remark("the windows go by '%s' and the time of day in '%s'; --time names one field, or two with a comma", name, s.columns[clocks[0]].field)
 		return at, clocks[0], nil
-	case s.Window == 0:
+	case !s.Windowed():
 		d.remark("first, last and collect go by '%s'; --time names another field", name)
-	case s.columns[at].Days && s.Window < 24*time.Hour && s.columns[at].Dates:
+	case s.columns[at].Days && s.Calendar == "" && s.Window < 24*time.Hour && s.columns[at].Dates:
 		d.remark("the windows go by '%s', which has no time of day; --time names another field, and --time %[1]s,FIELD adds one", name)
 	case len(found) > 1 || slices.ContainsFunc(s.columns, rival):
 		d.remark("the windows go by '%s'; --time names another field", name)

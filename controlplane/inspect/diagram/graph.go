@@ -84,6 +84,9 @@ func partOf(graph *registry.Graph, m model.Model) document.Part {
 		within(m.Branching, m.Detached)
 	case *model.WindowProcessor:
 		within(m.Branching, m.Detached)
+		if m.Emit != nil {
+			part.EmitEach = m.Emit.Each.Text
+		}
 	case *model.Correlator:
 		within(m.Branching, m.Detached)
 	case *model.Inferencer:

@@ -83,10 +83,13 @@ type Reorderer struct {
 
 // Window aggregates rows; its aggregates stand in the constructions of the routes.
 type Window struct {
+	// Width and Step of a calendar window are the longest usual length of its unit.
 	Width, Step model.WindowBound
 	Alignment   *model.WindowAlignment
 	Session     *model.WindowSession
-	// UntilEnd tells of WIDTH ALL or LATENESS ALL.
+	Calendar    *model.WindowCalendar
+	Emit        *model.WindowEmit
+	// UntilEnd tells of LATENESS ALL, or of WIDTH ALL without EMIT EACH.
 	UntilEnd bool
 	// Groups are the values of GROUP BY.
 	Groups []*typing.Aggregate

@@ -32,6 +32,8 @@ type frame struct {
 	headers bool
 	// groups are the fields of GROUP BY.
 	groups []string
+	// updating tells of a window with EMIT EACH.
+	updating bool
 }
 
 // environment returns what expressions of a clause may use within a frame.
@@ -50,7 +52,7 @@ func (f *frame) environment(c *clause.Clause, library typing.Library) *typing.En
 		env.States = f.states
 	}
 	if c == clause.WindowSet {
-		env.Aggregates, env.Groups = f.environment(clause.AggregateArgument, library), f.groups
+		env.Aggregates, env.Groups, env.Updating = f.environment(clause.AggregateArgument, library), f.groups, f.updating
 	}
 	return env
 }

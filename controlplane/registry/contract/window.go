@@ -2,17 +2,20 @@ package contract
 
 import (
 	"slices"
+	"time"
 
 	"nervix/controlplane/registry/typing"
 	"nervix/generated/bound"
 	"nervix/generated/clause"
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/runtime/text/instant"
 )
 
 // VisitWindowProcessor checks the window bounds and that every route aggregates.
 func (r *resolver) VisitWindowProcessor(m *model.WindowProcessor) Contract {
 	r.extent(m)
+	r.emit(m)
 	forms := make([]form, len(m.Routes))
 	for i := range m.Routes {
 		route, path := &m.Routes[i], at("", "routes", i)
@@ -23,8 +26,16 @@ func (r *resolver) VisitWindowProcessor(m *model.WindowProcessor) Contract {
 	resolved := r.processor(
 		&common{m.Detached, m.Inputs, m.Collect, m.Filter, m.Branching.Branch, m.States, forms},
 		func(f *frame) Operation {
-			untilEnd := m.All || m.Alignment != nil && m.Alignment.LatenessAll
-			return &Window{Width: m.Width, Step: m.Step, Alignment: m.Alignment, Session: m.Session, UntilEnd: untilEnd, Groups: r.groups(m.Groups, f)}
+			f.updating = m.Emit != nil
+			window := &Window{
+				Width: m.Width, Step: m.Step, Alignment: m.Alignment, Session: m.Session, Calendar: m.Calendar, Emit: m.Emit,
+				UntilEnd: m.All && m.Emit == nil || m.Alignment != nil && m.Alignment.LatenessAll, Groups: r.groups(m.Groups, f),
+			}
+			if m.Calendar != nil {
+				window.Width.Duration = &model.Duration{Nanoseconds: calendarDays[m.Calendar.Unit] * int64(24*time.Hour)}
+				window.Step = window.Width
+			}
+			return window
 		},
 		func(f *frame, relay *Relay) *site {
 			return &site{frame: *f, node: "a window processor", output: relay.Shape, set: clause.WindowSet, where: clause.WindowWhere}
@@ -35,6 +46,8 @@ func (r *resolver) VisitWindowProcessor(m *model.WindowProcessor) Contract {
 	}
 	return resolved
 }
+
+var calendarDays = map[model.CalendarUnit]int64{model.CalendarUnitDay: 1, model.CalendarUnitWeek: 7, model.CalendarUnitMonth: 31, model.CalendarUnitYear: 366}
 
 // extent checks that the windows are of one kind, and the bounds of that.
 func (r *resolver) extent(m *model.WindowProcessor) {
@@ -47,6 +60,8 @@ func (r *resolver) extent(m *model.WindowProcessor) {
 	}
 	stepless := m.Step == model.WindowBound{} && m.Width.Messages == 0 && m.Alignment == nil
 	switch {
+	case m.Calendar != nil:
+		r.calendar(m)
 	case m.All && (!stepless || m.Width.Duration != nil || m.Session != nil):
 		r.report.Add("all", &failure.OutOfRange{Subject: "WIDTH ALL", Requirement: "takes no other bound"})
 	case m.All:
@@ -60,6 +75,46 @@ func (r *resolver) extent(m *model.WindowProcessor) {
 		r.bound("step", "STEP", &m.Step)
 		r.withinWidth(&m.Width, &m.Step)
 		r.aligned(m)
+	}
+}
+
+// calendar checks that the unit is the only bound of a calendar window, and that its zone is known.
+func (r *resolver) calendar(m *model.WindowProcessor) {
+	var none model.WindowBound
+	if m.All || m.Session != nil || m.Width != none || m.Step != none || m.Alignment == nil || m.Alignment.Offset != nil {
+		r.report.Add("calendar", &failure.OutOfRange{Subject: "WIDTH " + m.Calendar.Unit.String(), Requirement: "is ALIGNED, and takes no other bound"})
+	}
+	if zone := m.Calendar.Zone; zone != nil {
+		if _, known := instant.LoadZone(*zone); !known {
+			r.report.Add("calendar.zone", &failure.OutOfRange{Subject: "IN", Requirement: "takes " + typing.ZoneRequirement})
+		}
+	}
+}
+
+// emit checks that a window with EMIT EACH has each row in one group, from which it never leaves.
+func (r *resolver) emit(m *model.WindowProcessor) {
+	if m.Emit == nil {
+		return
+	}
+	r.positive("emit.each", "EMIT EACH", m.Emit.Each.Nanoseconds)
+	refuse := func(requirement string) {
+		r.report.Add("emit", &failure.MisplacedClause{Clause: "EMIT EACH", Requirement: requirement})
+	}
+	switch width, step := m.Width.Duration, m.Step.Duration; {
+	case m.All:
+	case m.Session != nil || m.Width.Messages > 0:
+		refuse("needs WIDTH ALL, a calendar window or ALIGNED windows; sessions and windows of MESSAGES emit only when they close")
+	case m.Alignment == nil:
+		refuse("needs windows that do not start at their first row; add ALIGNED behind the WIDTH")
+	case width != nil && step != nil && step.Nanoseconds < width.Nanoseconds:
+		refuse("needs windows that do not overlap; leave out STEP, or leave out EMIT EACH and get a result with each STEP")
+	}
+	switch {
+	case m.Emit.TTL == nil:
+	case m.All:
+		r.positive("emit.ttl", "TTL", m.Emit.TTL.Nanoseconds)
+	default:
+		r.report.Add("emit.ttl", &failure.MisplacedClause{Clause: "TTL", Requirement: "needs WIDTH ALL; leave it out, because other groups end with their window"})
 	}
 }
 

@@ -35,6 +35,8 @@ type Environment struct {
 	Aggregates *Environment
 	// Groups are the fields of GROUP BY, which the expression may read outside of aggregates.
 	Groups []string
+	// Updating tells of a window with EMIT EACH, which has versions and keeps no rows.
+	Updating bool
 	// Headers tells that the rows come from a source that has headers.
 	Headers bool
 	// Library finds what the expression calls besides the built-ins; nil for nothing.

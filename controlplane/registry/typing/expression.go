@@ -84,7 +84,8 @@ type Aggregate struct {
 	facts
 	Function revision.Aggregate
 	Argument Expression
-	// By is the key of ARG_MIN and ARG_MAX, and nil elsewhere. Percent is that of QUANTILE.
+	// By is the second argument of ARG_MIN, ARG_MAX, CORR and COVAR_SAMP, and nil elsewhere. Percent is that of QUANTILE
+	// and APPROX_PERCENTILE.
 	By      Expression
 	Percent float64
 }

@@ -51,9 +51,12 @@ func patternRule(compile func(string) (*instant.Pattern, error)) constantRule {
 	}
 }
 
+// ZoneRequirement tells what stands where the language takes a time zone.
+const ZoneRequirement = "the IANA name of a time zone in quotes, such as 'Europe/Berlin'"
+
 func zoneRule(text string) (string, string) {
 	if _, known := instant.LoadZone(text); !known {
-		return "", "the IANA name of a time zone in quotes, such as 'Europe/Berlin'"
+		return "", ZoneRequirement
 	}
 	return text, ""
 }

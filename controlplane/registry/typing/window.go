@@ -23,7 +23,7 @@ func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression
 		return nil
 	}
 	result, ok := v.resolve(called, arguments)
-	if !ok {
+	if !ok || !v.fitsWindow(called) {
 		return nil
 	}
 	kind := aggregateKinds[called.ID]
@@ -42,17 +42,37 @@ func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression
 			return nil
 		}
 		return &Percentile{facts: typed.facts, Argument: arguments[0], Histogram: histogram}
-	case function.ArgMin, function.ArgMax:
+	case function.ArgMin, function.ArgMax, function.Corr, function.CovarSamp:
 		typed.value, typed.By = combine(called, result, arguments), arguments[1]
 	case function.Median:
 		typed.Percent = 50
-	case function.Percentile:
+	case function.Percentile, function.ApproxPercentile:
 		if typed.Percent, ok = constantNumber(arguments[1]); !ok || typed.Percent < 0 || typed.Percent > 100 {
 			v.report.Add(indexed(v.path, "arguments", 1), &failure.ConstantArgument{Function: called.Name, Position: "2", Requirement: "a numeric constant from 0 to 100"})
 			return nil
 		}
 	}
 	return typed
+}
+
+// unbounded are the aggregates that need all rows, each with what to do without them.
+var unbounded = map[function.ID]string{
+	function.Median:     "write approx_percentile(x, 50), which is within 1 % of the median",
+	function.Percentile: "write approx_percentile, which is within 1 % of it",
+	function.Collect:    "write first, last or arg_max for a single value, or leave out EMIT EACH",
+}
+
+// fitsWindow reports whether the kind of the window can give an aggregate.
+func (v *visitor) fitsWindow(called *function.Function) bool {
+	switch advice, needsRows := unbounded[called.ID]; {
+	case v.env.Updating && needsRows:
+		v.report.Add(v.path, &failure.UnboundedAggregate{Function: called.Name, Advice: advice})
+	case !v.env.Updating && (called.ID == function.WindowVersion || called.ID == function.WindowClosed):
+		v.report.Add(v.path, &failure.UnsupportedFunctionContext{Function: called.Name, Context: "a window without EMIT EACH, whose results are all final"})
+	default:
+		return true
+	}
+	return false
 }
 
 // readsGroup reports whether a reference in SET of a window with groups means a field of the input. A bare name does
@@ -95,7 +115,7 @@ func Grouped(column Expression) *Aggregate {
 func MayBeEmpty(e Expression) bool {
 	switch e := e.(type) {
 	case *Aggregate:
-		never := []revision.Aggregate{revision.AggregateCount, revision.AggregateCountDistinct, revision.AggregateCountIf, revision.AggregateGrouped}
+		never := []revision.Aggregate{revision.AggregateCount, revision.AggregateCountDistinct, revision.AggregateApproxCountDistinct, revision.AggregateCountIf, revision.AggregateGrouped}
 		return !slices.Contains(never, e.Function) && !e.Facts().Nullable && slices.ContainsFunc(Children(e), func(part Expression) bool { return part.Facts().Nullable })
 	case *Percentile:
 		return e.Argument.Facts().Nullable
@@ -137,6 +157,13 @@ var aggregateKinds = map[function.ID]revision.Aggregate{
 	function.Median:     revision.AggregateQuantile,
 	function.Percentile: revision.AggregateQuantile,
 	function.Collect:    revision.AggregateCollect,
+
+	function.ApproxCountDistinct: revision.AggregateApproxCountDistinct,
+	function.ApproxPercentile:    revision.AggregateApproxPercentile,
+	function.Corr:                revision.AggregateCorr,
+	function.CovarSamp:           revision.AggregateCovarSamp,
+	function.WindowVersion:       revision.AggregateWindowVersion,
+	function.WindowClosed:        revision.AggregateWindowClosed,
 }
 
 // histogram reads the constants of a percentile; false after recording violations.
@@ -172,7 +199,11 @@ func (v *visitor) histogram(called *function.Function, arguments []Expression) (
 	} else {
 		read.Delay = delay.Nanoseconds
 	}
-	if read.Delay > 0 && len(v.env.Groups) > 0 {
+	switch {
+	case read.Delay == 0:
+	case v.env.Updating:
+		fault(5, "'0s' in a window with EMIT EACH, from which no value leaves")
+	case len(v.env.Groups) > 0:
 		fault(5, "'0s' in a window with GROUP BY, whose groups end with it")
 	}
 	return read, v.report.Count() == before

@@ -123,6 +123,8 @@ export interface Part extends Key {
   connector?: string;
   /** Of an ingestor. */
   on_quiesce?: OnQuiesce;
+  /** The interval of a window processor with EMIT EACH, whose retained rows are its groups. */
+  emit_each?: string;
   /** Of a relay. */
   schema?: string;
   /** Of a relay: the batches that each consumer may queue for each concrete branch. */
@@ -569,6 +571,8 @@ export interface Report {
   state_ended?: Key[];
   /** Retained rows that lack a new value. */
   incomplete?: RetainedRows[];
+  /** Groups of EMIT EACH in which a new aggregate counts from the change on. */
+  partial?: RetainedRows[];
   /** In order. */
   operations: Operation[];
   /** In order. */

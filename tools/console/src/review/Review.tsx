@@ -119,6 +119,7 @@ function Reviewed({ shown }: { shown: Change }) {
                   </label>
                 ))}
                 {effect.incomplete.map(({ kind, name }) => <p class="note warn"><span>The rows of {kind} <code>{name}</code> stay, with null in place of a saved value.</span></p>)}
+                {effect.partial.map(({ kind, name }) => <p class="note warn"><span>The groups of {kind} <code>{name}</code> stay. A new aggregate counts only the rows from the commit on.</span></p>)}
               </section>
               <Held effect={effect} before={before} />
               <Statements shown={shown} selected={selected} />

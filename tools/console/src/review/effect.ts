@@ -18,6 +18,8 @@ export interface Effect {
   losses: (Key & { rows?: number })[];
   /** They keep their rows, in which a value becomes null. */
   incomplete: Key[];
+  /** They keep their groups, in which a new aggregate counts from the change on. */
+  partial: Key[];
 }
 
 const nothing: Shape = { parts: [], edges: [] };
@@ -36,14 +38,14 @@ function compared(before: Shape, after: Shape, changed: Key[], level: string, pa
 }
 
 export function noEffect(present: Graph): Effect {
-  return { shape: shapeOf(present), marks: new Map(), level: 'DYNAMIC', waiting: new Set(), moving: new Set(), closed: new Set(), losses: [], incomplete: [] };
+  return { shape: shapeOf(present), marks: new Map(), level: 'DYNAMIC', waiting: new Set(), moving: new Set(), closed: new Set(), losses: [], incomplete: [], partial: [] };
 }
 
 export function plannedEffect(present: Graph | undefined, { graph, difference }: Plan): Effect {
   const changed = difference.changes.filter(({ action }) => action === 'replace');
   return {
     ...compared(present ? shapeOf(present) : nothing, shapeOf(graph), changed, difference.quiesce_level, difference.paused),
-    moving: new Set(), closed: new Set(), losses: difference.discards, incomplete: difference.replaced ?? [],
+    moving: new Set(), closed: new Set(), losses: difference.discards, incomplete: difference.replaced ?? [], partial: [],
   };
 }
 
@@ -75,12 +77,14 @@ export function reportedEffect(present: Graph | undefined, report: Report, plan?
   const pauses = report.executed_level && made.length > 0 ? made : [report.pauses];
   const level = plan?.difference.quiesce_level === 'DOMAIN_PAUSE' ? 'DOMAIN_PAUSE' : report.level;
   const losses = [...impacts.flatMap((impact) => impact.state_reset), ...(report.state_ended ?? []), ...(plan?.difference.discards ?? []), ...(report.discards ?? []).map(({ node, rows }) => ({ ...node, rows }))];
+  const partial = report.partial?.map(({ node }) => node) ?? [];
   return {
     ...compared(before, plan ? shapeOf(plan.graph) : report.steps.reduce(applied, before), impacts.flatMap(({ changed }) => changed), level, pauses.flatMap(({ paused }) => paused)),
     moving: ids(impacts.flatMap((impact) => impact.ownership_moved)),
     closed: new Set(pauses.flatMap(({ gates, ingestors }) => [...gates.map(({ relay }) => `relay.${relay}`), ...ingestors.map((name) => `ingestor.${name}`)])),
     losses: [...new Map(losses.map((loss) => [idOf(loss), loss])).values()],
-    incomplete: plan?.difference.replaced ?? report.incomplete?.map(({ node }) => node) ?? [],
+    incomplete: (plan?.difference.replaced ?? report.incomplete?.map(({ node }) => node) ?? []).filter((key) => !ids(partial).has(idOf(key))),
+    partial,
   };
 }
 
