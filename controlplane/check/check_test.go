@@ -64,6 +64,40 @@ func TestWarningsOfAModeThatDoesNotSuitItsEmitter(t *testing.T) {
 	}
 }
 
+func TestWarningsOfStepsThatTakeVersionsForRows(t *testing.T) {
+	const table = "CREATE EMITTER e FROM totals TO POSTGRES db INSERT TO TABLE t "
+	const window = "CREATE WINDOW PROCESSOR again FROM %s WIDTH 1h ALIGNED INTO again SET n = %s"
+	const split = "CREATE JUNCTION split FROM totals INTO final WHERE closed INTO open;"
+	for step, want := range map[string]string{
+		table:                                  "each one is inserted as a new row",
+		table + "ON CONFLICT ('k') DO UPDATE":  "an older one may overwrite a newer one",
+		table + "ON CONFLICT ('k') DO NOTHING": "DO NOTHING keeps only the first one",
+		table + "ON CONFLICT ('k') DO UPDATE IF NEWER 'version'": "valid",
+		table + "ON CONFLICT ('k', 'version') DO NOTHING":        "valid",
+		table + "WHERE closed":                                   "valid",
+
+		fmt.Sprintf(window, "totals", "sum(n)"):              "every version counts in this window (read relay 'rows' instead, or keep only the final rows",
+		fmt.Sprintf(window, "totals", "arg_max(n, version)"): "valid",
+		fmt.Sprintf(window, "totals WHERE closed", "sum(n)"): "valid",
+		fmt.Sprintf(window, "rows", "sum(n)"):                "valid",
+		split + fmt.Sprintf(window, "open", "sum(n)"):        "every version counts",
+		split + fmt.Sprintf(window, "final", "sum(n)"):       "valid",
+
+		"CREATE DEDUPLICATOR d FROM totals DEDUPLICATE ON k, day MAX TIME 1h INTO d":             "lets only the first one pass",
+		"CREATE DEDUPLICATOR d FROM totals DEDUPLICATE ON k, n MAX TIME 1h INTO d":               "valid",
+		"CREATE DEDUPLICATOR d FROM totals WHERE n > 9 DEDUPLICATE ON k, day MAX TIME 1h INTO d": "valid",
+		"CREATE RELAY pairs (n I64); CREATE CORRELATOR c LEFT FROM rows RIGHT FROM totals CORRELATE WHERE left.k = right.k MATCH LATEST MAX TIME 1m " +
+			"ON CORRELATION TIMEOUT DROP, DROP TO pairs SET n = right.n": "every version takes a partner",
+	} {
+		text := "CREATE CLIENT db TYPE POSTGRES CONFIG {'addr' = 'postgres://h/d'}; CREATE RELAY rows (k STRING, n I64);" +
+			"CREATE WINDOW PROCESSOR w FROM rows WIDTH DAY GROUP BY k EMIT EACH 1s " +
+			"INTO totals SET day = window_start(), n = sum(n), version = window_version(), closed = window_closed();" + step + ";"
+		checker := check.New(check.Options{})
+		require.Empty(t, checker.Script(text, unwatched), step)
+		require.Contains(t, describe(text, checker.Warnings()), want, step)
+	}
+}
+
 // describe returns a line per mistake: the statement, the text at fault, the code, the message.
 func describe(text string, findings []check.Finding) string {
 	var out strings.Builder

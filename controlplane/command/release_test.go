@@ -1,6 +1,7 @@
 package command
 
 import (
+	"fmt"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -46,6 +47,24 @@ func TestNothingIsHandedOverBeforeTheRaise(t *testing.T) {
 	require.Empty(t, n.service.View().Cordoned)
 	upgrade()
 	n.must("s", "d", relocate)
+}
+
+func TestNewWindowsWaitForTheRaise(t *testing.T) {
+	n, upgrade := startUpgrading(t)
+	n.must("s", "", "CREATE DOMAIN d;")
+	n.must("s", "d", "CREATE RELAY rows (n I64);")
+	var later []string
+	for i, window := range [][2]string{
+		{"ALL EMIT EACH 1s", "count(*)"}, {"DAY", "count(*)"}, {"1m", "approx_count_distinct(n)"}, {"1m", "approx_percentile(n, 50)"}, {"1m", "corr(n, n)"}, {"1m", "covar_samp(n, n)"},
+	} {
+		later = append(later, fmt.Sprintf("CREATE WINDOW PROCESSOR w%d FROM rows WIDTH %s INTO w%[1]d SET x = %[3]s;", i, window[0], window[1]))
+		_, err := n.run("s", "d", later[i])
+		require.ErrorIs(t, err, failure.CodeReleasePending, later[i])
+	}
+	upgrade()
+	for _, text := range later {
+		n.must("s", "d", text)
+	}
 }
 
 func TestQueuesStayAsReleasedBeforeTheRaise(t *testing.T) {

@@ -28,6 +28,24 @@ func TestTotalsOfAFile(t *testing.T) {
 	})
 }
 
+func TestCalendarWindowsAndEstimatesOfAFile(t *testing.T) {
+	// The 29th of March has 23 hours in Berlin, and is a Sunday.
+	const rows = "at,day,v / 2026-03-29T22:30:00Z,3,6 / 2026-03-28T23:30:00Z,1,2 / 2026-03-29T21:30:00Z,2,4 / 2026-03-31T22:30:00Z,4,8"
+	csv := func(list ...string) []string { return append(list, "--out-format", "csv") }
+	berlin := func(unit string) []string { return csv("--window", unit, "--zone", "Europe/Berlin") }
+	const head = "window_start,count / "
+	try(t, map[string]trial{
+		"days":      {"a.csv", rows, berlin("day"), 0, head + "2026-03-28T23:00:00+00:00,2 / 2026-03-29T22:00:00+00:00,1 / 2026-03-31T22:00:00+00:00,1", nil},
+		"weeks":     {"a.csv", rows, berlin("WEEK"), 0, head + "2026-03-22T23:00:00+00:00,2 / 2026-03-29T22:00:00+00:00,2", nil},
+		"months":    {"a.csv", rows, berlin("month"), 0, head + "2026-02-28T23:00:00+00:00,3 / 2026-03-31T22:00:00+00:00,1", nil},
+		"UTC":       {"a.csv", rows, csv("--window", "year"), 0, head + "2026-01-01T00:00:00+00:00,4", nil},
+		"a step":    {"a.csv", rows, flags("--window", "day", "--step", "1h"), 2, "", []string{"--step does not go"}},
+		"a number":  {"a.csv", rows, flags("--window", "1month"), 2, "", []string{"--window month"}},
+		"estimates": {"a.csv", rows, csv("--set", "d = approx_count_distinct(v), p = approx_percentile(v, 50)"), 0, "d,p / 4,5.0", nil},
+		"pairs":     {"a.csv", rows, csv("--set", "corr = round(corr(v, day)), year = round(3.0 * covar_samp(v, day))"), 0, "corr,year / 1.0,10.0", nil},
+	})
+}
+
 func TestTotalsTellOfAnOrderThatMayNotBeMeant(t *testing.T) {
 	const prices = "item,price / pen,$9.50 / desk,$120.00"
 	const newestFirst = "time,v / 2026-03-01T12:00:00Z,300 / 2026-03-01T09:00:00Z,100"

@@ -12,7 +12,7 @@ import (
 	"nervix/grammar"
 )
 
-func TestRulesOfGroupsRankingsAndSessions(t *testing.T) {
+func TestRulesOfWindows(t *testing.T) {
 	base := registrytest.Graph(t, `
 		CREATE SCHEMA row (k STRING, maybe STRING OPTIONAL, secret STRING SENSITIVE, list VEC<I64>, n I64); CREATE RELAY rows SCHEMA row UNBRANCHED;
 		CREATE SCHEMA total (k STRING OPTIONAL, secret STRING OPTIONAL, list VEC<I64> OPTIONAL, n I64, place I64 OPTIONAL, x F64 OPTIONAL); CREATE RELAY totals SCHEMA total UNBRANCHED;`)
@@ -24,6 +24,27 @@ func TestRulesOfGroupsRankingsAndSessions(t *testing.T) {
 		{byK, count + ", k = upper(k), secret = input.k ORDER BY n DESC, k ASC LIMIT 1 RANK AS place", nil},
 		{"WIDTH ALL GROUP BY maybe, k", "n = length(input.k)", nil},
 		{"GAP 1h WIDTH 1m", count, nil},
+		{"WIDTH ALL GROUP BY k EMIT EACH 1s TTL 1h", "n = window_version() + approx_count_distinct(k), x = approx_percentile(n, 99)", nil},
+		{"WIDTH WEEK IN 'Asia/Kolkata' LATENESS 1h GROUP BY k EMIT EACH 1s", count + ", k = window_closed() AS STRING, x = corr(n, 1.5) + covar_samp(n, n)", nil},
+		{"WIDTH 1m STEP 60s ALIGNED EMIT EACH 1s", "n = count_distinct(k), x = percentile_linear_histogram(n, 50, 10, 0, 10, '0s')", nil},
+		{"WIDTH YEAR", count + ", x = median(n) + approx_percentile(n, 50)", nil},
+		{"WIDTH DAY IN 'Berlin'", count, failure.CodeOutOfRange},
+		{"WIDTH DAY IN ''", count, failure.CodeOutOfRange},
+		{"WIDTH ALL EMIT EACH 0s", count, failure.CodeOutOfRange},
+		{"WIDTH ALL EMIT EACH 1s TTL 0s", count, failure.CodeOutOfRange},
+		{"WIDTH DAY EMIT EACH 1s TTL 1h", count, failure.CodeMisplacedClause},
+		{"WIDTH 1m EMIT EACH 1s", count, failure.CodeMisplacedClause},
+		{"WIDTH 2m STEP 1m ALIGNED EMIT EACH 1s", count, failure.CodeMisplacedClause},
+		{"WIDTH 5 MESSAGES EMIT EACH 1s", count, failure.CodeMisplacedClause},
+		{"GAP 1m EMIT EACH 1s", count, failure.CodeMisplacedClause},
+		{"WIDTH ALL EMIT EACH 1s", count + ", x = median(n)", failure.CodeUnboundedAggregate},
+		{"WIDTH DAY EMIT EACH 1s", count + ", x = percentile(n, 5)", failure.CodeUnboundedAggregate},
+		{"WIDTH ALL EMIT EACH 1s", count + ", list = collect(n)", failure.CodeUnboundedAggregate},
+		{"WIDTH ALL EMIT EACH 1s", count + ", x = percentile_linear_histogram(n, 50, 10, 0, 10, '1s')", failure.CodeConstantArgument},
+		{byK, "n = window_version()", failure.CodeUnsupportedFunctionContext},
+		{byK, count + ", x = approx_percentile(n, 101)", failure.CodeConstantArgument},
+		{byK, count + ", x = corr(n, length(secret))", failure.CodeSensitiveLeak},
+		{byK, "n = corr(n, n) AS I64", failure.CodeNullForRequiredField},
 		{"WIDTH 1m GROUP BY k", count, failure.CodeMisplacedGroups},
 		{"GAP 1m GROUP BY k", count, failure.CodeMisplacedGroups},
 		{"GAP 0s", count, failure.CodeOutOfRange},
