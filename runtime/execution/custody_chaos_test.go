@@ -55,6 +55,10 @@ func link(kind string, from, right uint32) *revision.Processor {
 		aligned := countAndSum(span, span)
 		aligned.Alignment = &revision.Alignment{}
 		plan.Operation, route = aligned, sumRoute()
+	case "total":
+		plan.Operation, route = runningSum(0), sumRoute()
+	case "aligned total":
+		plan.Operation, route = runningSum(3*time.Second), sumRoute()
 	}
 	route.Relay = from + 1
 	plan.Routes = []revision.Route{route}
@@ -272,42 +276,76 @@ func (m *mortal) finish() []string {
 	return slices.Concat(m.earlier, m.settle())
 }
 
+// suffered draws a log and what happens to a chain that reads it. Each record has some bits of the amounts to itself.
+func suffered(t *testing.T, rt *rapid.T, kinds []string, bits int) (log []logRecord, results []result) {
+	beside := rapid.Uint32Range(0, uint32(len(kinds))).Draw(rt, "beside")
+	var records [3][]logRecord
+	var times [3]int64
+	total := rapid.IntRange(1, 40/bits).Draw(rt, "records")
+	for i := range total {
+		p := rapid.Int32Range(0, 2).Draw(rt, "partition")
+		times[p] += rapid.Int64Range(0, 1).Draw(rt, "gap") * int64(time.Second)
+		records[p] = append(records[p], logRecord{
+			partition: p, offset: int64(len(records[p])), tenant: rapid.SampledFrom([]string{"a", "b"}).Draw(rt, "tenant"),
+			amount: 1 << (bits * i), at: bubbleStart - int64(24*time.Hour) + times[p],
+		})
+	}
+	script := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) mishap {
+		return mishap{rapid.SampledFrom(mishaps).Draw(t, "kind"), rapid.IntRange(0, 12).Draw(t, "n")}
+	}), 20, 80).Draw(rt, "script")
+	var published []string
+	synctest.Test(t, func(t *testing.T) {
+		m := revive(t, chainOf(kinds, beside), records, &remains{disk: vfs.NewCrashableMem()})
+		for _, what := range script {
+			m.suffer(what)
+			m = m.successor()
+		}
+		published = m.finish()
+	})
+	slices.Sort(published)
+	for _, text := range slices.Compact(published) {
+		var sum result
+		require.NoError(rt, json.Unmarshal([]byte(text), &sum))
+		results = append(results, sum)
+	}
+	return slices.Concat(records[:]...), results
+}
+
+type result struct {
+	Tenant string
+	Amount int64
+}
+
 // Every record is part of exactly one result, wherever the process dies and whatever else happens to it.
 func TestChainsCountEachRecordOnce(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		kinds := rapid.SliceOfN(rapid.SampledFrom(chainKinds), 1, 4).Draw(rt, "chain")
-		beside := rapid.Uint32Range(0, uint32(len(kinds))).Draw(rt, "beside")
-		var records [3][]logRecord
-		var times [3]int64
-		total := rapid.IntRange(1, 40).Draw(rt, "records")
-		for i := range total {
-			p := rapid.Int32Range(0, 2).Draw(rt, "partition")
-			times[p] += rapid.Int64Range(0, 1).Draw(rt, "gap") * int64(time.Second)
-			records[p] = append(records[p], logRecord{
-				partition: p, offset: int64(len(records[p])), tenant: rapid.SampledFrom([]string{"a", "b"}).Draw(rt, "tenant"),
-				amount: 1 << i, at: bubbleStart - int64(24*time.Hour) + times[p],
-			})
-		}
-		script := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) mishap {
-			return mishap{rapid.SampledFrom(mishaps).Draw(t, "kind"), rapid.IntRange(0, 12).Draw(t, "n")}
-		}), 20, 80).Draw(rt, "script")
-		var published []string
-		synctest.Test(t, func(t *testing.T) {
-			m := revive(t, chainOf(kinds, beside), records, &remains{disk: vfs.NewCrashableMem()})
-			for _, what := range script {
-				m.suffer(what)
-				m = m.successor()
-			}
-			published = m.finish()
-		})
-		slices.Sort(published)
+		log, results := suffered(t, rt, rapid.SliceOfN(rapid.SampledFrom(chainKinds), 1, 4).Draw(rt, "chain"), 1)
 		counted := int64(0)
-		for _, text := range slices.Compact(published) {
-			var sum struct{ Amount int64 }
-			require.NoError(rt, json.Unmarshal([]byte(text), &sum))
-			require.Zero(rt, counted&sum.Amount, "records in two results: %v", published)
+		for _, sum := range results {
+			require.Zero(rt, counted&sum.Amount, "records in two results: %v", results)
 			counted |= sum.Amount
 		}
-		require.Equal(rt, fmt.Sprintf("%b", int64(1)<<total-1), fmt.Sprintf("%b", counted))
+		require.Equal(rt, fmt.Sprintf("%b", int64(1)<<len(log)-1), fmt.Sprintf("%b", counted))
+	})
+}
+
+// Two versions of a total have the same records, or the later one has more. A record that counted twice would set a bit that no record has.
+func TestTotalsCountEachRecordOnce(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		last := rapid.SampledFrom([]string{"total", "aligned total"}).Draw(rt, "last")
+		log, results := suffered(t, rt, append(rapid.SliceOfN(rapid.SampledFrom(chainKinds), 0, 1).Draw(rt, "chain"), last), 2)
+		want, counted := map[string]int64{}, map[string]int64{}
+		for _, record := range log {
+			want[record.tenant] |= record.amount
+		}
+		for _, sum := range results {
+			counted[sum.Tenant] |= sum.Amount
+			for _, other := range results {
+				shared := sum.Amount & other.Amount
+				apart := shared == 0 && (last == "aligned total" || sum.Tenant != other.Tenant)
+				require.True(rt, apart || shared == min(sum.Amount, other.Amount), "%v", results)
+			}
+		}
+		require.Equal(rt, want, counted)
 	})
 }

@@ -15,8 +15,8 @@ type flow struct {
 	from, to []string
 	// states are the relays whose materialized state it reads.
 	states []string
-	// dated tells an ingestor with TIMESTAMP AT.
-	dated bool
+	// dated tells an ingestor with TIMESTAMP AT, and redates is node.Redates.
+	dated, redates bool
 	// wait and onward are those of node.WaitOf.
 	wait   time.Duration
 	onward bool
@@ -26,7 +26,7 @@ type flow struct {
 func flowsOf(r *revision.ExecutionRevision) (list []flow) {
 	for i := range r.Nodes {
 		if f := revision.VisitPlan[*flow](r.Nodes[i].Plan, flowOf{r}); f != nil {
-			f.identity = r.Nodes[i].Identity
+			f.identity, f.redates = r.Nodes[i].Identity, node.Redates(r.Nodes[i].Plan)
 			f.wait, f.onward = node.WaitOf(r.Nodes[i].Plan)
 			list = append(list, *f)
 		}

@@ -209,13 +209,14 @@ func (l *layout) waitAhead(ingestor flow) time.Duration {
 	return longest
 }
 
-// ingestorsBefore lists the ingestors upstream of a step.
-func (l *layout) ingestorsBefore(f flow) (ingestors []*flow) {
+// ingestorsBefore lists the ingestors upstream of a step, and reports whether any step there redates its rows.
+func (l *layout) ingestorsBefore(f flow) (ingestors []*flow, redated bool) {
 	walk(f.from, l.producers, func(before *flow) []string {
 		if before.identity.Kind == revision.NodeKindIngestor {
 			ingestors = append(ingestors, before)
 		}
+		redated = redated || before.redates
 		return before.from
 	})
-	return ingestors
+	return ingestors, redated
 }

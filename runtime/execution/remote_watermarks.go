@@ -27,7 +27,8 @@ func (s *Snapshot) followSources(present remoteWatermarks, read func()) remoteWa
 			continue
 		}
 		var sources []node.Source
-		for _, before := range s.layout.ingestorsBefore(f) {
+		ingestors, redated := s.layout.ingestorsBefore(f)
+		for _, before := range ingestors {
 			ingestor, name := before.identity, partition.Declared(before.identity.Name)
 			for _, host := range s.layout.hosts[ingestor] {
 				if local, runs := s.byID[ingestor]; host != s.layout.self {
@@ -37,7 +38,7 @@ func (s *Snapshot) followSources(present remoteWatermarks, read func()) remoteWa
 				}
 			}
 		}
-		found.task.Follow(sources)
+		found.task.Follow(sources, redated)
 	}
 	return next
 }

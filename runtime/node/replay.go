@@ -182,10 +182,8 @@ func (t *Task) due(urgent bool) (earliest int64, found bool) {
 		}
 	}
 	at, pending := t.deadline()
-	if w, is := transformOf[*windowProcessor](t); is && urgent && pending {
-		var from int64
-		from, pending = w.urgentFrom(t.clock.Now())
-		at = max(at, from)
+	if w, is := transformOf[*windowProcessor](t); is && urgent {
+		at, pending = w.urgentDeadline(t.clock.Now())
 	}
 	note(at, pending)
 	for b := range t.buffers() {
@@ -202,8 +200,16 @@ func (t *Task) Left() (retained, waiting int) {
 			t.states.park(p.Tag, p.Batch)
 		}
 	}
-	retained, _ = t.holds()
-	return retained, waiting
+	return t.unfinished(), waiting
+}
+
+// unfinished returns the rows of the state that have yet to leave in a result. A total that never closes has none.
+func (t *Task) unfinished() int {
+	if w, is := transformOf[*windowProcessor](t); is && w.endless() {
+		return 0
+	}
+	retained, _ := t.holds()
+	return retained
 }
 
 // HeldBy returns the first task that holds the ALIGNED windows of this one open with rows that no time sets free: they
@@ -222,8 +228,7 @@ func (t *Task) HeldBy() *Task {
 
 func (t *Task) stuck() bool {
 	_, pending := t.deadline()
-	retained, _ := t.holds()
-	return t.states != nil && t.states.parked.Bytes() > 0 || !pending && retained > 0 || t.awaitsEnd()
+	return t.states != nil && t.states.parked.Bytes() > 0 || !pending && t.unfinished() > 0 || t.awaitsEnd()
 }
 
 // Overtake lets windows close without the rows that the task retains.

@@ -83,6 +83,7 @@ type Task struct {
 	// needs are those of the task, and asked those of the tasks downstream. See Link.
 	needs    Needs
 	followed []Source
+	redated  bool
 	asked    atomic.Uint32
 	counted  atomic.Bool // another task has asked for positions
 	upstream atomic.Pointer[upstream]

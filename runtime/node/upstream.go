@@ -17,6 +17,8 @@ type upstream struct {
 	names   []int64 // hashes of those of the sources, which are stored
 	// undated tells that no source has TIMESTAMP AT. Marks do not show that behind a step that stores its rows.
 	undated bool
+	// redated tells that a step on the way gives its rows new times.
+	redated bool
 }
 
 // Source is an ingestor somewhere before a task.
@@ -27,8 +29,8 @@ type Source struct {
 }
 
 // Follow tells a task all of its sources, since Link finds only those whose rows stay on this cluster node. It counts
-// from the next Link on.
-func (t *Task) Follow(sources []Source) { t.followed = sources }
+// from the next Link on. redated tells that Redates holds for a step between them and the task.
+func (t *Task) Follow(sources []Source, redated bool) { t.followed, t.redated = sources, redated }
 
 // Progress returns that of an ingestor; nil for other nodes.
 func (t *Task) Progress() *watermark.Source { return t.progress }
@@ -48,7 +50,7 @@ func Link(tasks []*Task) {
 			counted[h.task] = counted[h.task] || h.task != t && t.needs&needsPositions != 0
 		}
 		same := func(a, b hop) bool { return a.task == b.task && slices.Equal(a.relays, b.relays) }
-		if !slices.EqualFunc(found.hops, before.hops, same) || !slices.Equal(found.sources, before.sources) || found.undated != before.undated {
+		if !slices.EqualFunc(found.hops, before.hops, same) || !slices.Equal(found.sources, before.sources) || found.undated != before.undated || found.redated != before.redated {
 			t.upstream.Store(found)
 			t.wakeUp()
 		}
@@ -88,7 +90,7 @@ func publishersOf(tasks []*Task) map[*relay.Relay][]*Task {
 func (t *Task) isAsked(need Needs) bool { return (t.needs|Needs(t.asked.Load()))&need != 0 }
 
 func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task) *upstream {
-	found, leading := &upstream{undated: true}, map[*Task][]*relay.Relay{}
+	found, leading := &upstream{undated: true, redated: t.redated}, map[*Task][]*relay.Relay{}
 	var visit func(at *Task)
 	visit = func(at *Task) {
 		for _, in := range at.inputs {
@@ -126,9 +128,10 @@ func (u *upstream) add(s Source) {
 	}
 }
 
-// several reports whether there is more than one ingestor. An endpoint has a source on each cluster node.
-func (u *upstream) several() bool {
-	return slices.ContainsFunc(u.names, func(name int64) bool { return name != u.names[0] })
+// ownTimes reports whether the latest row of a window does not tell how far a source has come, because there is more than
+// one ingestor or the row has another time. An endpoint has a source on each cluster node.
+func (u *upstream) ownTimes() bool {
+	return u.redated || slices.ContainsFunc(u.names, func(name int64) bool { return name != u.names[0] })
 }
 
 // latest returns the latest time that the sources of an ingestor have read.

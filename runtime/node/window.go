@@ -42,6 +42,8 @@ type windowProcessor struct {
 	lateRows  prometheus.Counter
 	// concluded tells that the end of the input has closed the windows that waited for it.
 	concluded bool
+	// emitted is the offset in the outbox behind the last emission of changes.
+	emitted int64
 }
 
 func (w *windowProcessor) process(ctx context.Context, r *rows) {
@@ -63,13 +65,13 @@ func (w *windowProcessor) process(ctx context.Context, r *rows) {
 		w.lateRows.Add(float64(w.windows.Late - late))
 		w.task.late.Store(w.windows.Late)
 	}
-	w.fail(ctx, r, refused)
+	w.fail(ctx, r, refused, w.task.outputs)
 	r.acks.Resolve(nil)
-	w.emit(ctx, r.frame.Now, &r.frame)
+	w.emit(ctx, r.frame.Now, &r.frame, w.task.outputs)
 }
 
-// fail gives rows or emissions to the message policy of every route.
-func (w *windowProcessor) fail(ctx context.Context, r *rows, list []window.Failed) {
+// fail gives rows or emissions to the message policy of each of some routes.
+func (w *windowProcessor) fail(ctx context.Context, r *rows, list []window.Failed, routes []*output) {
 	if len(list) == 0 {
 		return
 	}
@@ -80,7 +82,7 @@ func (w *windowProcessor) fail(ctx context.Context, r *rows, list []window.Faile
 			failed[i].code, failed[i].fields = string(failure.CodeLateRow), nil
 		}
 	}
-	for _, out := range w.task.outputs {
+	for _, out := range routes {
 		out.failed.apply(ctx, r, failed, nil)
 	}
 }
@@ -101,8 +103,8 @@ func (w *windowProcessor) state(completing []int32, keys batch.Keys, from *progr
 	return w.task.states.state(bound, keys, nil)
 }
 
-// emit runs the routes over the finished windows, which rows of a frame completed; nil is time.
-func (w *windowProcessor) emit(ctx context.Context, now int64, from *program.Frame) {
+// emit runs some routes over the finished windows, which rows of a frame completed; nil is time.
+func (w *windowProcessor) emit(ctx context.Context, now int64, from *program.Frame, routes []*output) {
 	done, aggregates, err := w.windows.Take()
 	count := len(done.Low)
 	if count == 0 {
@@ -121,7 +123,7 @@ func (w *windowProcessor) emit(ctx context.Context, now int64, from *program.Fra
 		r.frame.Branch = branchColumns(w.keySchema, r.keys, count)
 	}
 	if failed := done.Failed; len(failed) > 0 {
-		w.fail(ctx, r, failed)
+		w.fail(ctx, r, failed, routes)
 		r.frame.Selection = make([]int32, 0, count)
 		for row := range int32(count) {
 			if len(failed) > 0 && failed[0].Row == row {
@@ -132,14 +134,14 @@ func (w *windowProcessor) emit(ctx context.Context, now int64, from *program.Fra
 		}
 	}
 	if r.count() > 0 {
-		w.route(ctx, r, done.Windows)
+		w.route(ctx, r, done.Windows, routes)
 	}
 }
 
-// route runs every route over the rows of finished windows, which have no shares. A window is ranked as a whole.
-func (w *windowProcessor) route(ctx context.Context, r *rows, windows []int32) {
+// route runs some routes over the rows of finished windows, which have no shares. A window is ranked as a whole.
+func (w *windowProcessor) route(ctx context.Context, r *rows, windows []int32, routes []*output) {
 	parts := []*rows{r}
-	if r.count() > mostEmissions && slices.ContainsFunc(w.task.outputs, func(out *output) bool { return out.ranking == nil }) {
+	if r.count() > mostEmissions && slices.ContainsFunc(routes, func(out *output) bool { return out.ranking == nil }) {
 		selected := r.frame.Selection
 		if parts = nil; selected == nil {
 			selected = ascending(r.frame.Rows)
@@ -148,7 +150,7 @@ func (w *windowProcessor) route(ctx context.Context, r *rows, windows []int32) {
 			parts = append(parts, r.part(some, 0))
 		}
 	}
-	for _, out := range w.task.outputs {
+	for _, out := range routes {
 		if out.ranking == nil {
 			for _, part := range parts {
 				out.run(ctx, part.fork())
@@ -175,9 +177,9 @@ func (w *windowProcessor) earliest() int64 {
 	return watermark.None
 }
 
-// storesResults is true for all sessions of branches. Their TTL may have passed, and only a stored result pins them on its way.
+// storesResults is true for all windows that hold their branches. The TTL may have passed, and only a stored result pins them on its way.
 func (w *windowProcessor) storesResults() bool {
-	return w.windows.Pinned() || w.plan.Gap > 0 && w.task.branches != nil
+	return w.windows.Pinned() || w.plan.Emit != nil || window.HoldsBranches(w.plan) && w.task.branches != nil
 }
 
 func (w *windowProcessor) holds() (int, int64)       { return w.windows.Size() }

@@ -89,11 +89,15 @@ const RemoteInterval = 250 * time.Millisecond
 func (w *windowProcessor) start() {
 	w.running.most, w.lastRows = w.task.domainTime(4*RemoteInterval), w.task.clock.Now()
 	w.readClock(w.lastRows, w.task.upstream.Load())
+	w.emitted = w.task.writeAhead.outbox.End()
 }
 
-func (w *windowProcessor) deadline() (int64, bool) {
+// closingDeadline returns the next time at which a window may close, or a group expire.
+func (w *windowProcessor) closingDeadline() (int64, bool) {
 	due, pending := w.windows.Deadline()
 	switch {
+	case w.endless():
+		return due, pending
 	case w.plan.UntilEnd:
 		return 0, false
 	case w.overdue():
@@ -112,19 +116,29 @@ func (w *windowProcessor) deadline() (int64, bool) {
 	return clock.Add(w.running.at, wait), pending
 }
 
-// urgentFrom returns the time before which a replay need not stop its clock for a deadline, and false if it never does.
-// Barriers wait until a window can be over. They become rarer while something upstream holds it open.
-func (w *windowProcessor) urgentFrom(now int64) (int64, bool) {
-	if w.plan.Alignment == nil {
-		return math.MinInt64, true
+// urgentDeadline returns the time before which a replay need not stop its clock for a deadline, and false if it never does.
+// Barriers wait until a window can be over. They become rarer while something upstream holds it open. Groups expire when
+// they are needed next.
+func (w *windowProcessor) urgentDeadline(now int64) (int64, bool) {
+	at, pending := w.closingDeadline()
+	if pending && w.plan.Alignment != nil {
+		var due int64
+		due, pending = w.windows.Deadline()
+		due = clock.Add(due, w.plan.Alignment.Lateness)
+		at = max(at, due, clock.Add(now, clock.Sub(now, due)/8))
 	}
-	due, pending := w.windows.Deadline()
-	due = clock.Add(due, w.plan.Alignment.Lateness)
-	return max(due, clock.Add(now, clock.Sub(now, due)/8)), pending
+	return w.orEmission(at, pending && !w.endless())
 }
 
 // pace allows batches for windows that are told by the rows alone, unless a branch can end while its window is open.
+// The TTL of groups needs the time of each row.
 func (w *windowProcessor) pace() Pace {
+	if w.plan.Emit != nil && w.plan.Emit.TTL > 0 {
+		return ByInstant
+	}
+	if w.plan.Emit != nil || w.plan.Calendar != nil {
+		return ByBatch
+	}
 	aligned, open := w.plan.Alignment, cmp.Or(w.plan.Gap, w.plan.Width.Duration)
 	if w.plan.UntilEnd || aligned != nil && w.task.outlives(clock.Add(open, aligned.Lateness)) || w.plan.Width.Duration == 0 && w.task.branches == nil {
 		return ByBatch
@@ -135,7 +149,8 @@ func (w *windowProcessor) pace() Pace {
 // overdue reports whether a barrier has shown windows to be over that are still open.
 func (w *windowProcessor) overdue() bool { return w.windows.DueAt(w.windows.Closed) }
 
-func (w *windowProcessor) tick(ctx context.Context, now int64) bool {
+// closeDue does the work of closingDeadline, and reports whether some is left.
+func (w *windowProcessor) closeDue(ctx context.Context, now int64) bool {
 	from := w.task.upstream.Load()
 	w.readClock(now, from)
 	if w.plan.Alignment != nil {
@@ -146,7 +161,7 @@ func (w *windowProcessor) tick(ctx context.Context, now int64) bool {
 		w.accept(w.probe)
 	}
 	w.windows.CloseDue(now, mostEmissions)
-	w.emit(ctx, now, nil)
+	w.emit(ctx, now, nil, w.task.outputs)
 	if answered && w.plan.Alignment != nil {
 		w.planProbe(now, w.probe.cost)
 	}
@@ -167,14 +182,14 @@ func (w *windowProcessor) followSources(from *upstream) {
 		w.resumed = from
 		w.windows.KeepSources(from.names)
 		for i, source := range from.sources {
-			if !from.several() {
+			if !from.ownTimes() {
 				source.Resume(w.windows.Latest)
 			} else if latest, known := w.windows.Source(from.names[i]); known {
 				source.Resume(latest)
 			}
 		}
 	}
-	if !from.several() {
+	if !from.ownTimes() {
 		return
 	}
 	for _, name := range from.names {

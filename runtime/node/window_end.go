@@ -49,7 +49,7 @@ func (t *Task) Conclude(ctx context.Context) (more bool) {
 	t.changeState(ctx, func() {
 		now := t.clock.Now()
 		more = w.windows.CloseAll(now, mostEmissions)
-		w.emit(ctx, now, nil)
+		w.emit(ctx, now, nil, t.outputs)
 	})
 	w.concluded = !more
 	t.wakeUp()

@@ -67,6 +67,12 @@ func (o *Outbox) oldest() int64 {
 	return o.next
 }
 
+// End returns the offset behind all results so far.
+func (o *Outbox) End() int64 { return o.next }
+
+// Taken reports whether the results before an offset have been taken, as far as Next has learnt.
+func (o *Outbox) Taken(end int64) bool { return o.oldest() >= end }
+
 // Commit tells state downstream that no row before an offset comes again. It is safe for concurrent use.
 func (o *Outbox) Commit(offset int64) { o.log.Committed.Store(offset) }
 

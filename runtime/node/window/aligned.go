@@ -10,19 +10,48 @@ import (
 )
 
 // grid holds the starts of ALIGNED windows.
-type grid struct{ width, step, offset int64 }
+type grid struct {
+	width, step, offset int64
+	// calendar tells the windows in place of those numbers, unless it is nil.
+	calendar *calendar
+}
 
-func gridOf(plan *revision.WindowProcessor) grid {
-	if plan.Alignment == nil || plan.Gap > 0 {
-		return grid{}
+func hasGrid(plan *revision.WindowProcessor) bool { return plan.Alignment != nil && plan.Gap == 0 }
+
+func gridOf(plan *revision.WindowProcessor) (g grid) {
+	if hasGrid(plan) {
+		g = grid{width: plan.Width.Duration, step: plan.Step.Duration, offset: plan.Alignment.Offset}
 	}
-	return grid{plan.Width.Duration, plan.Step.Duration, plan.Alignment.Offset}
+	if plan.Calendar != nil {
+		g.calendar = newCalendar(plan.Calendar)
+	}
+	return g
+}
+
+// end returns that of the window with a start.
+func (g grid) end(start int64) int64 {
+	if g.calendar != nil {
+		return g.calendar.spanOf(start).end
+	}
+	return clock.Add(start, g.width)
+}
+
+// slot returns the last window that covers a time, and the times that share it.
+func (g grid) slot(at int64) span {
+	if g.calendar != nil {
+		return g.calendar.spanOf(at)
+	}
+	start := g.last(at)
+	if start == math.MinInt64 {
+		return span{start: start, end: g.end(start)} // its true start may lie before the range of instants
+	}
+	return span{start, g.end(start), start, clock.Add(start, g.step)}
 }
 
 // overlap returns the most windows that cover one time.
 func (g grid) overlap() int64 { return (g.width-1)/g.step + 1 }
 
-// last returns the start of the last window that covers a time.
+// last returns the start of the last window that covers a time, where there is no calendar.
 func (g grid) last(at int64) int64 {
 	past := at % g.step
 	if past < 0 {
@@ -37,6 +66,9 @@ func (g grid) last(at int64) int64 {
 
 // first returns the start of the first window that covers a time, which is the first one that ends after it.
 func (g grid) first(at int64) int64 {
+	if g.calendar != nil {
+		return g.calendar.first(at)
+	}
 	last := g.last(at)
 	return clock.Sub(last, (g.width-1-(at-last))/g.step*g.step)
 }
@@ -46,15 +78,15 @@ func (g grid) first(at int64) int64 {
 //
 // A row is stored once, in the pane of the rows that count in the same windows.
 func (w *Set) arriveAligned(state *window, at, closed int64, values arguments, row int) bool {
-	if at < w.slot || at >= clock.Add(w.slot, w.grid.step) || !w.slotted { // a division takes as long as all the rest
-		w.slot = w.grid.last(at)
-		w.slotted = w.slot != math.MinInt64
+	if !w.slot.has(at) { // a division takes as long as all the rest
+		w.slot = w.grid.slot(at)
 	}
-	first, last := w.slot, w.slot
+	first, last, end := w.slot.start, w.slot.start, w.slot.end
 	if w.grid.width > w.grid.step {
 		first = w.grid.first(at)
+		end = clock.Add(first, w.grid.width)
 	}
-	if clock.Add(first, w.grid.width) <= closed {
+	if end <= closed {
 		w.Late++
 		first = w.grid.first(closed)
 		if first > last {
@@ -63,7 +95,7 @@ func (w *Set) arriveAligned(state *window, at, closed int64, values arguments, r
 	}
 	if len(state.panes) == 0 || first < state.start {
 		state.start = first
-		w.due.Arm(state, clock.Add(first, w.grid.width))
+		w.due.Arm(state, w.grid.end(first))
 	}
 	if state.slide != nil && first <= state.slide.at {
 		state.slide = nil // windows were opened again
@@ -76,7 +108,7 @@ func (w *Set) arriveAligned(state *window, at, closed int64, values arguments, r
 }
 
 // EndAfter returns the first end of an ALIGNED window behind a time, whether that window has rows or not.
-func (w *Set) EndAfter(at int64) int64 { return clock.Add(w.grid.first(at), w.grid.width) }
+func (w *Set) EndAfter(at int64) int64 { return w.grid.end(w.grid.first(at)) }
 
 // paneOf returns the pane of the rows that count in the windows with starts from first to last.
 func (w *Set) paneOf(state *window, first, last int64) *pane {
@@ -147,7 +179,7 @@ func (w *Set) closeAligned(state *window, now int64) {
 		slices.SortFunc(state.panes, func(a, b *pane) int { return cmp.Or(cmp.Compare(a.last, b.last), cmp.Compare(a.first, b.first)) })
 		state.unsorted = nil
 	}
-	start, end := state.start, clock.Add(state.start, w.grid.width)
+	start, end := state.start, w.grid.end(state.start)
 	w.finishAligned(closing{state: state, start: start, end: end, at: end, now: now})
 	for len(state.panes) > 0 && state.panes[0].last <= start {
 		p := state.panes[0]
@@ -160,19 +192,28 @@ func (w *Set) closeAligned(state *window, now int64) {
 		w.due.Disarm(state)
 		return
 	}
+	state.start = w.nextStart(state.panes, start)
+	w.due.Arm(state, w.grid.end(state.start))
+}
+
+// nextStart returns that of the first window behind one that covers any of some panes.
+func (w *Set) nextStart(panes []*pane, start int64) int64 {
+	if w.grid.calendar != nil {
+		return panes[0].first
+	}
 	next := int64(math.MaxInt64)
-	for _, p := range state.panes {
+	for _, p := range panes {
 		if clock.Sub(p.last, w.grid.width) >= next || next <= clock.Add(start, w.grid.step) {
 			break
 		}
 		next = min(next, p.first)
 	}
-	state.start = max(next, w.grid.last(clock.Add(start, w.grid.step)))
-	w.due.Arm(state, clock.Add(state.start, w.grid.width))
+	return max(next, w.grid.last(clock.Add(start, w.grid.step)))
 }
 
 // dropFirst forgets the first pane of a branch.
 func (w *Set) dropFirst(state *window) {
+	w.endLedger(state.panes[0])
 	if p := state.panes[0]; w.saved.checkpointed || !w.spare.keep(p) { // a capture may still list the pane
 		*p = pane{}
 	}
@@ -184,6 +225,10 @@ func (w *Set) dropFirst(state *window) {
 
 // finishAligned emits the earliest window of a branch.
 func (w *Set) finishAligned(c closing) {
+	if l := c.state.panes[0].ledger; l != nil {
+		w.closeLedger(l, c.now)
+		return
+	}
 	if w.slides(c.start) {
 		w.finishSlide(c, w.slideTo(c.state))
 		return

@@ -5,6 +5,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/timers"
 	"nervix/runtime/store/nodestate"
 	"nervix/runtime/store/statename"
 )
@@ -43,10 +44,64 @@ func (p *pane) rearrange(plan *revision.WindowProcessor, origins []int) {
 	}
 }
 
+// resume lets the ledgers of a predecessor go on under this plan. What they have not emitted is due at once.
+func (w *Set) resume(origins []int, now int64) {
+	w.changed = timers.Heap[*ledger]{}
+	for _, state := range w.windows {
+		w.due.Disarm(state)
+		for _, p := range state.panes {
+			l := p.ledger
+			for i := range l.marks {
+				l.marks[i].touched = min(l.marks[i].touched, now) // the clock may have been set back
+			}
+			w.account(l, -1)
+			w.rebuild(l, origins)
+			w.account(l, 1)
+			if l.Timer = (timers.Timer{}); len(l.changed) > 0 {
+				w.changed.Arm(l, now)
+			}
+		}
+	}
+}
+
+// carry moves the aggregates of a group from a summary that may have another layout; see rebuild.
+func (s *summary) carry(group int, from *summary, other int, origins []int) {
+	record, before := s.record(group), from.record(other)
+	record[lowWord], record[highWord] = before[lowWord], before[highWord]
+	for i := range s.slots {
+		origin := i
+		if origins != nil {
+			origin = origins[i]
+		}
+		if origin < 0 {
+			continue
+		}
+		slot, was := &s.slots[i], &from.slots[origin]
+		copy(record[slot.word:][:slot.words], before[was.word:])
+		if slot.method == tallying {
+			*s.tally(group, slot) = *from.tally(other, was)
+		}
+		if slot.method != choosing {
+			continue
+		}
+		if slot.key == textForm {
+			s.textsOf(group)[slot.keyText] = from.textsOf(other)[was.keyText]
+		}
+		if slot.value == textForm {
+			s.textsOf(group)[slot.text] = from.textsOf(other)[was.text]
+		} else if slot.value == listForm {
+			s.listsOf(group)[slot.list] = from.listsOf(other)[was.list]
+		}
+	}
+}
+
 // From tells that the state was saved under another plan, and returns what gives its rows the columns of this one.
 func (r *Restoring) From(carry statename.Carry) func(table string, saved nodestate.Table) nodestate.Table {
 	r.carry = carry
-	shape := windowShape(r.set.plan).Rows
+	if r.set.stored != nil {
+		return r.set.stored.converter(carry.Aggregates)
+	}
+	shape := r.set.shape().Rows
 	return func(table string, saved nodestate.Table) nodestate.Table {
 		if table != "" || carry.Arguments == nil || len(saved.Columns) < savedArguments+slices.Max(append([]int{-1}, carry.Arguments...))+1 {
 			return saved

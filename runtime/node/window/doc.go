@@ -3,5 +3,6 @@
 // It owns where a row belongs, what is late, the groups and their aggregates, the pins on branches and the form of all that on disk. It
 // reads no clock and no source: its caller says up to which time windows are over. It runs no program and knows no task.
 // Rows are the state. A summary holds a mergeable value of each aggregate for each group, and is only a cache.
+// With EMIT EACH the summary of a ledger is the state, and no row is kept.
 // Main type: Set.
 package window

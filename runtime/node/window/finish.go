@@ -7,6 +7,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/store/nodestate"
 )
 
 // closing is a window whose rows are in Set.whole.
@@ -18,7 +19,15 @@ type closing struct {
 	tallied *summary
 	// rows are its rows, where an aggregate reads them.
 	rows *pane
+	// version is that of an emission of a ledger, and closed tells that it is the last one.
+	version int64
+	closed  bool
+	// endless tells that the window has no bounds. Each group then has the times of its rows.
+	endless bool
 }
+
+// errNoValue is the cause for a group that lacks a value which cannot be null.
+var errNoValue = &failure.InvalidArgument{Operation: "window", Reason: "a change has added an aggregate or made a field required, and the group has no value for it"}
 
 // finishPane emits a window that is one pane.
 func (w *Set) finishPane(c closing, p *pane) {
@@ -54,13 +63,19 @@ func (w *Set) finish(c *closing) {
 		}
 		for group := range whole.groups {
 			var cause failure.Failure
+			nulls := len(to.nulls)
 			switch slot.method {
 			case tallying:
-				w.finishTally(c, i, c.tallied.tally(c.tallied.match(whole, group), slot), to)
+				cause = w.finishTally(c, i, c.tallied.tally(c.tallied.match(whole, group), slot), to)
 			case reading:
 				cause = w.finishRows(slot, c.rows, rows.of(group), to)
 			default:
 				cause = whole.result(slot, group, to)
+			}
+			if slot.required && len(to.nulls) > nulls {
+				if to.nulls = to.nulls[:nulls]; slot.Aggregate != revision.AggregateSum { // the sum of nothing is 0
+					cause = errNoValue
+				}
 			}
 			if cause != nil {
 				out.Failed = append(out.Failed, Failed{int32(first + group), -1, cause})
@@ -88,11 +103,22 @@ func (s *summary) plainResults(c *closing, slot *slot, to *outcome) bool {
 			to.bits = append(to.bits, s.words[at])
 		}
 	}
+	bound := func(value int64, own int) {
+		if c.endless {
+			word(own)
+		} else {
+			to.bits = repeated(to.bits, uint64(value), s.groups)
+		}
+	}
 	switch slot.Aggregate {
 	case revision.AggregateWindowStart:
-		to.bits = repeated(to.bits, uint64(c.start), s.groups)
+		bound(c.start, lowWord)
 	case revision.AggregateWindowEnd:
-		to.bits = repeated(to.bits, uint64(c.end), s.groups)
+		bound(c.end, highWord)
+	case revision.AggregateWindowVersion:
+		to.bits = repeated(to.bits, uint64(c.version), s.groups)
+	case revision.AggregateWindowClosed:
+		to.bits = repeated(to.bits, uint64(nodestate.Flag(c.closed)), s.groups)
 	case revision.AggregateRows:
 		word(rowsWord)
 	case revision.AggregateCount:
@@ -118,12 +144,9 @@ func (s *summary) result(slot *slot, group int, to *outcome) (cause failure.Fail
 	case slot.Aggregate == revision.AggregateAvg:
 		value, cause = finiteResult("AVG", s.total(group, slot).divided(slot.value, float64(state[countWord])))
 	case slot.method == spreading:
-		result, exists := loadSpread(state).result(slot.Aggregate)
-		if !exists {
-			to.none()
-			return nil
-		}
-		value, cause = finiteResult(slot.Aggregate.String(), result)
+		return to.real(loadSpread(state).result(slot.Aggregate))
+	case slot.method == pairing:
+		return to.real(loadPairs(state).result(slot.Aggregate))
 	case slot.value == textForm:
 		to.text(s.textsOf(group)[slot.text])
 		return nil
@@ -137,14 +160,18 @@ func (s *summary) result(slot *slot, group int, to *outcome) (cause failure.Fail
 	return cause
 }
 
-func (w *Set) finishTally(c *closing, accumulator int, t *tally, to *outcome) {
-	if w.plan.Accumulators[accumulator].Histogram == nil {
+func (w *Set) finishTally(c *closing, accumulator int, t *tally, to *outcome) failure.Failure {
+	switch plan := &w.plan.Accumulators[accumulator]; {
+	case plan.Histogram != nil:
+		return to.real(w.percentile(c.state, t, accumulator, c.at))
+	case plan.Aggregate == revision.AggregateApproxPercentile:
+		return to.real(w.approximate(t.sketch, plan.Percent))
+	case t.sketch != nil:
+		to.fixed(uint64(t.sketch.distinct()))
+	default:
 		to.fixed(uint64(t.distinct()))
-	} else if value, exists := w.percentile(c.state, t, accumulator, c.at); exists {
-		to.fixed(math.Float64bits(value))
-	} else {
-		to.none()
 	}
+	return nil
 }
 
 // grouped are the rows of a pane by group, each in their order.

@@ -35,6 +35,8 @@ func (s *summary) fold(p *pane, from, to int) []int32 {
 			s.foldChoice(slot, p, from, groups)
 		case spreading:
 			s.foldSpread(slot, &p.values[slot.Argument], from, groups)
+		case pairing:
+			s.foldPairs(slot, p, from, groups)
 		case stateless, tallying, reading:
 		}
 	}
@@ -83,6 +85,8 @@ func (s *summary) combine(group int, from *summary, other int) {
 			s.mergeChoice(slot, group, from, other)
 		case spreading:
 			loadSpread(record[slot.word:]).merged(slot.value, loadSpread(more[slot.word:])).store(record[slot.word:])
+		case pairing:
+			loadPairs(record[slot.word:]).merged(slot, loadPairs(more[slot.word:])).store(record[slot.word:])
 		case stateless, tallying, reading:
 		}
 	}
@@ -90,11 +94,17 @@ func (s *summary) combine(group int, from *summary, other int) {
 
 // The words of a choice, which is the best row so far.
 const (
-	chosenWord = iota // 1 if there is one
+	chosenWord = iota // 0 without one
 	valueWord
 	orderWord // of its key
 	timeWord
 	choiceWords
+)
+
+// The other values of chosenWord. A choice that is borrowed has its texts where its row had them.
+const (
+	owned = iota + 1
+	borrowed
 )
 
 // beats reports whether a row that came later takes the place of the chosen one.
@@ -129,7 +139,7 @@ func (s *summary) foldChoice(slot *slot, p *pane, from int, groups []int32) {
 			continue
 		}
 		choice := s.record(group)[slot.word:]
-		if choice[chosenWord], choice[orderWord], choice[timeWord] = 1, order, uint64(p.times[row]); slot.key == textForm {
+		if choice[chosenWord], choice[orderWord], choice[timeWord] = borrowed, order, uint64(p.times[row]); slot.key == textForm {
 			s.textsOf(group)[slot.keyText] = text
 		}
 		switch slot.value {
@@ -171,4 +181,15 @@ func orderOf(of form, value uint64) uint64 {
 		return ^value
 	}
 	return value ^ 1<<63
+}
+
+// valueOf undoes orderOf.
+func valueOf(of form, order uint64) uint64 {
+	switch {
+	case of == naturalForm:
+		return order
+	case of == realForm && order>>63 == 0:
+		return ^order
+	}
+	return order ^ 1<<63
 }

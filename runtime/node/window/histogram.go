@@ -74,13 +74,17 @@ func (w *Set) depart(state *window, rows *pane, leaving int, at int64) {
 func (w *Set) percentile(state *window, values *tally, index int, at int64) (float64, bool) {
 	h := w.plan.Accumulators[index].Histogram
 	if uint64(cap(w.buckets)) < h.Buckets {
-		w.buckets = make([]uint32, h.Buckets)
+		w.buckets = make([]int64, h.Buckets)
 	}
 	w.buckets = w.buckets[:h.Buckets]
 	clear(w.buckets)
 	count := 0
 	for bucket, rows := range values.numbers {
-		w.buckets[bucket], count = uint32(rows), count+int(rows)
+		w.buckets[bucket], count = rows, count+int(rows)
+	}
+	w.counters, _ = values.sketch.counters(w.counters[:0])
+	for _, c := range w.counters {
+		w.buckets[c.key-1], count = c.count, count+int(c.count)
 	}
 	if owner := w.owners[index]; owner >= 0 && state.departed != nil {
 		kept := &state.departed[owner]

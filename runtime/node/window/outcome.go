@@ -34,6 +34,17 @@ type outcome struct {
 
 func (o *outcome) fixed(value uint64) { o.bits, o.rows = append(o.bits, value), o.rows+1 }
 
+// real appends a result that may not exist, and fails unless it is finite.
+func (o *outcome) real(value float64, exists bool) failure.Failure {
+	if !exists {
+		o.none()
+		return nil
+	}
+	bits, cause := finiteResult(o.plan.Aggregate.String(), value)
+	o.fixed(bits)
+	return cause
+}
+
 func (o *outcome) text(value string) {
 	o.texts, o.rows, o.bytes = append(o.texts, value), o.rows+1, o.bytes+int64(len(value))
 }

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"nervix/generated/revision"
 	"nervix/runtime/clock"
 )
 
@@ -52,6 +53,15 @@ const (
 	// values of all of them, so it is made anew then.
 	turnover = 4
 )
+
+// maySlide reports whether the windows of a plan overlap enough for a slide.
+func maySlide(plan *revision.WindowProcessor) bool {
+	width, step := plan.Width, plan.Step
+	if hasGrid(plan) {
+		return grid{width: width.Duration, step: step.Duration}.overlap() >= leastOverlap
+	}
+	return width.Duration == 0 && step.Messages > 0 && width.Messages/step.Messages >= leastOverlap
+}
 
 // restart empties the slide of a branch, but for its tallies.
 func (w *Set) restart(state *window) *slide {
@@ -165,7 +175,7 @@ func (w *Set) keptSummary(p *pane) *summary {
 // slides reports whether the ALIGNED window with a start is made by a slide. Near the ends of time no block fits.
 func (w *Set) slides(start int64) bool {
 	reach := clock.Add(w.grid.width, clock.Add(w.grid.width, w.grid.width))
-	return w.grid.overlap() >= leastOverlap && !w.whole.readsRows && reach < math.MaxInt64 &&
+	return maySlide(w.plan) && !w.whole.readsRows && reach < math.MaxInt64 &&
 		clock.Add(start, reach) < math.MaxInt64 && clock.Sub(start, reach) > math.MinInt64
 }
 
@@ -229,8 +239,7 @@ func (s *slide) dismiss(p *pane) {
 
 // slidesByRows reports whether the full window of a branch is one of MESSAGES that a slide makes.
 func (w *Set) slidesByRows(state *window) bool {
-	width, step := w.plan.Width, w.plan.Step.Messages
-	return width.Duration == 0 && step > 0 && width.Messages/step >= leastOverlap && !w.whole.readsRows && uint64(state.rows()) == width.Messages
+	return maySlide(w.plan) && !w.whole.readsRows && uint64(state.rows()) == w.plan.Width.Messages
 }
 
 // finishByRows emits such a window. Its start, which is saved, counts the windows of its block before it.

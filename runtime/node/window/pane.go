@@ -2,6 +2,7 @@ package window
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -17,10 +18,12 @@ import (
 // window is the state of one concrete branch.
 type window struct {
 	// Timer is the end of the earliest ALIGNED window or session, and otherwise the running time at which silence closes the window.
+	// For WIDTH ALL with EMIT EACH it is the domain time from which a group may expire.
 	timers.Timer
 	key   *branch.Key
 	start int64 // of the earliest open window; only late rows are older. Without a duration see finishByRows
-	// pane holds the rows of a window that starts at its first row. ALIGNED windows use panes, by last and first.
+	// pane holds the rows of a window that starts at its first row. ALIGNED windows use panes, by last and first, and
+	// WIDTH ALL with EMIT EACH has one there.
 	pane
 	panes []*pane
 	// unsorted finds the panes by last and first while they are in no order; nil otherwise.
@@ -52,6 +55,8 @@ type pane struct {
 	summary         *summary
 	summed, dropped int
 	counted         *slide // whose tallies have the rows
+	// ledger is all that a pane has with EMIT EACH. dropped then counts its groups.
+	ledger *ledger
 }
 
 // series holds one argument's values of the retained rows, in the slice that fits its type.
@@ -245,6 +250,21 @@ func convert[To int64 | uint64 | float64, From int8 | int16 | int32 | arrow.Time
 }
 
 func (a *argument) isNull(row int) bool { return a.nulls != nil && a.nulls[row] }
+
+// view returns some first rows as a series, whose texts stay in their column. It uses the memory of a list for them.
+func (a *argument) view(rows int, texts []string) series {
+	s := series{nulls: a.nulls, integers: a.integers, naturals: a.naturals, reals: a.reals}
+	if a.texts != nil {
+		s.texts = slices.Grow(texts[:0], rows)[:rows]
+		for row := range s.texts {
+			s.texts[row] = a.texts.Value(row)
+		}
+	}
+	for row := 0; a.lists != nil && row < rows; row++ {
+		s.lists = append(s.lists, columnar.Take(a.lists, []int32{int32(row)}))
+	}
+	return s
+}
 
 // appendTo retains the value of a row behind some others, and returns its bytes.
 func (a *argument) appendTo(to *series, others, row int) int64 {

@@ -14,11 +14,17 @@ func quantile(values []float64, percent float64) float64 {
 		return math.NaN()
 	}
 	selectRank(numbers, rank)
-	below := numbers[rank]
+	if fraction == 0 {
+		return numbers[rank]
+	}
+	return between(numbers[rank], slices.Min(numbers[rank+1:]), fraction)
+}
+
+// between returns the value at a fraction of the way from one to another.
+func between(below, above, fraction float64) float64 {
 	if fraction == 0 {
 		return below
 	}
-	above := slices.Min(numbers[rank+1:])
 	if !finite(above - below) {
 		return below*(1-fraction) + above*fraction
 	}

@@ -116,10 +116,15 @@ func withAggregates(plan *revision.WindowProcessor, groups int, readsRows bool) 
 			add(aggregate, column, f64)
 		}
 		add(revision.AggregatePercentile, column, f64).Histogram = &revision.Histogram{Percent: 50, Buckets: 20, Minimum: -10, Maximum: 10}
+		add(revision.AggregateApproxPercentile, column, f64).Percent = 62.5
 		if readsRows {
 			add(revision.AggregateQuantile, column, f64).Percent = 37.5
 		}
 	}
+	add(revision.AggregateApproxCountDistinct, countColumn, i64)
+	add(revision.AggregateApproxCountDistinct, wordColumn, i64)
+	add(revision.AggregateCorr, countColumn, f64).By = realColumn
+	add(revision.AggregateCovarSamp, realColumn, f64).By = countColumn
 	return plan
 }
 
@@ -336,12 +341,19 @@ func plainAggregate(a *revision.Accumulator, w plainWindow) any {
 	for _, number := range numbers {
 		squares += (number - sum/n) * (number - sum/n)
 	}
+	if a.Aggregate == revision.AggregateCorr || a.Aggregate == revision.AggregateCovarSamp {
+		return plainPairs(a, rows)
+	}
+	for i := 0; a.Aggregate == revision.AggregateApproxPercentile && i < len(numbers); i++ {
+		fraction, exponent := math.Frexp(numbers[i])
+		numbers[i] = math.Ldexp(math.Round(fraction*128)/128, exponent)
+	}
 	slices.Sort(numbers)
 	byKey := func(a, b tableRow) int { return cmp.Compare(numberOf(a.cells[by]), numberOf(b.cells[by])) }
 	switch is := a.Aggregate; {
 	case is == revision.AggregateCount:
 		return int64(n)
-	case is == revision.AggregateCountDistinct:
+	case is == revision.AggregateCountDistinct, is == revision.AggregateApproxCountDistinct:
 		return int64(len(slices.Compact(numbers)))
 	case is == revision.AggregateCountIf, is == revision.AggregateSum && a.Argument == countColumn && n > 0:
 		return int64(sum)
@@ -353,13 +365,33 @@ func plainAggregate(a *revision.Accumulator, w plainWindow) any {
 		return slices.MaxFunc(rows, byKey).cells[a.Argument]
 	}
 	rank, fraction := math.Modf((n - 1) * a.Percent / 100)
+	quantile := numbers[int(rank)]*(1-fraction) + numbers[min(int(rank)+1, len(numbers)-1)]*fraction
 	return map[revision.Aggregate]any{
 		revision.AggregateFirst: values[0], revision.AggregateLast: values[len(values)-1], revision.AggregateCollect: values,
 		revision.AggregateSum: sum, revision.AggregateAvg: sum / n, revision.AggregateVarPop: squares / n, revision.AggregateVarSamp: squares / (n - 1),
 		revision.AggregateStddevPop: math.Sqrt(squares / n), revision.AggregateStddevSamp: math.Sqrt(squares / (n - 1)), revision.AggregateStddev: math.Sqrt(squares / max(1, n-1)),
 		revision.AggregatePercentile: math.Floor(numbers[len(numbers)/2]) + 0.5,
-		revision.AggregateQuantile:   numbers[int(rank)]*(1-fraction) + numbers[min(int(rank)+1, len(numbers)-1)]*fraction,
+		revision.AggregateQuantile:   quantile, revision.AggregateApproxPercentile: quantile,
 	}[a.Aggregate]
+}
+
+func plainPairs(a *revision.Accumulator, rows []tableRow) any {
+	var x, y, xx, yy, xy float64
+	n := float64(len(rows))
+	for _, row := range rows {
+		x, y = x+numberOf(row.cells[a.Argument]), y+numberOf(row.cells[a.By])
+	}
+	for _, row := range rows {
+		dx, dy := numberOf(row.cells[a.Argument])-x/n, numberOf(row.cells[a.By])-y/n
+		xx, yy, xy = xx+dx*dx, yy+dy*dy, xy+dx*dy
+	}
+	switch {
+	case n < 2, a.Aggregate == revision.AggregateCorr && xx*yy == 0:
+		return nil
+	case a.Aggregate == revision.AggregateCorr:
+		return xy / math.Sqrt(xx*yy)
+	}
+	return xy / (n - 1)
 }
 
 func plainResults(plan *revision.WindowProcessor, windows []plainWindow) (results [][]any) {
@@ -396,12 +428,16 @@ func agree(t *testing.T, random *rand.Rand, plan *revision.WindowProcessor, rows
 		}
 	}
 	for row := range want {
-		for i, cell := range want[row] {
-			if real, is := got[row][i].(float64); is && cell != nil && math.Abs(real-cell.(float64)) < 1e-7 || fmt.Sprint(cell) == fmt.Sprint(got[row][i]) {
-				continue
-			}
-			t.Fatalf("%v of result %d (%v) is %v, not %v", plan.Accumulators[i], row, want[row][:4], got[row][i], cell)
+		requireResult(t, plan, want[row], got[row])
+	}
+}
+
+func requireResult(t *testing.T, plan *revision.WindowProcessor, want, got []any) {
+	for i, cell := range want {
+		if real, is := got[i].(float64); is && cell != nil && math.Abs(real-cell.(float64)) < 1e-7 || fmt.Sprint(cell) == fmt.Sprint(got[i]) {
+			continue
 		}
+		t.Fatalf("%v of the result %v is %v, not %v", plan.Accumulators[i], want[:4], got[i], cell)
 	}
 }
 

@@ -29,6 +29,7 @@ type savedWindows struct {
 	running, late int64
 	stopped       bool
 	sources       bool // the time of some source has changed
+	version       bool // and that of the emissions
 }
 
 func (s *savedWindows) change(w *window) {
@@ -82,16 +83,19 @@ var savedDepartures = arrow.NewSchema([]arrow.Field{
 	departedValue:       {Name: "value", Type: arrow.PrimitiveTypes.Float64},
 }, nil)
 
-// windowShape returns the columns of the saved windows of a plan.
-func windowShape(plan *revision.WindowProcessor) nodestate.Shape {
+// shape returns the columns of the saved windows. It reads nothing that changes.
+func (w *Set) shape() nodestate.Shape {
+	if w.stored != nil {
+		return nodestate.Shape{Rows: w.stored.schema, Departed: savedDepartures}
+	}
 	fields := []arrow.Field{
 		savedIncarnation: {Name: "incarnation", Type: arrow.PrimitiveTypes.Uint64},
 		savedTime:        {Name: "time", Type: arrow.PrimitiveTypes.Int64},
 	}
-	for _, argument := range plan.ArgumentTypes {
+	for _, argument := range w.plan.ArgumentTypes {
 		fields = append(fields, arrow.Field{Name: "argument", Type: seriesType(argument), Nullable: true})
 	}
-	if gridOf(plan).step > 0 {
+	if hasGrid(w.plan) {
 		fields = append(fields, arrow.Field{Name: firstWindow, Type: arrow.PrimitiveTypes.Int64})
 	}
 	return nodestate.Shape{Rows: arrow.NewSchema(fields, nil), Departed: savedDepartures}
@@ -117,6 +121,7 @@ type capturedWindows struct {
 	firsts       []int64
 	departed     *array.RecordBuilder
 	branches     []int64
+	ledgers      capturedLedgers
 }
 
 // Saving does nothing: no source waits for the windows alone.
@@ -128,12 +133,13 @@ func (w *Set) Stop() { w.saved.stopped = true }
 // Capture returns what changed since the previous call, or everything.
 func (w *Set) Capture(whole bool) nodestate.Changes {
 	saved := &w.saved
-	changes := nodestate.Changes{Live: w.rows + 3*len(w.windows), Gone: saved.gone}
+	changes := nodestate.Changes{Live: w.rows + w.entries + 3*len(w.windows), Gone: saved.gone}
 	if whole {
 		saved.fresh, changes.Gone = slices.Collect(maps.Values(w.windows)), nil
 	}
 	if len(saved.fresh) > 0 {
 		c := &capturedWindows{pane: pane{values: make([]series, len(w.plan.ArgumentTypes))}, departed: array.NewRecordBuilder(memory.DefaultAllocator, savedDepartures)}
+		c.ledgers.groups.layout = w.whole.layout
 		cited := make([]*branch.Key, 0, len(saved.fresh))
 		for _, open := range saved.fresh {
 			if whole || open.unsaved { // or else it has ended
@@ -146,7 +152,14 @@ func (w *Set) Capture(whole bool) nodestate.Changes {
 				c.add(open, whole || open.rewritten, w.remembers(open))
 			}
 		}
-		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return c.tables(windowShape(w.plan).Rows) }
+		changes.Tables = func() (rows, departed nodestate.Table, err error) {
+			if w.stored == nil {
+				return c.tables(w.shape().Rows)
+			}
+			rows, err = w.stored.table(c.ledgers.groupHeads, &c.ledgers.groups)
+			return rows, departed, err
+		}
+		c.ledgers.addTables(&changes)
 		changes.AddIntegers(branchesTable, savedBranches, c.branches)
 		branch.Cite(&changes, cited)
 	}
@@ -163,7 +176,11 @@ func (w *Set) Capture(whole bool) nodestate.Changes {
 		}
 		changes.AddIntegers(sourcesTable, savedSources, cells)
 	}
-	saved.checkpointed, saved.sources, saved.fresh, saved.gone = true, false, nil, nil
+	if w.stored != nil && (whole || saved.version) {
+		changes.AddIntegers(versionTable, savedVersion, []int64{w.version, w.round})
+	}
+	w.whole.tracks = w.whole.lasting
+	saved.checkpointed, saved.sources, saved.version, saved.fresh, saved.gone = true, false, false, nil, nil
 	return changes
 }
 
@@ -192,6 +209,9 @@ func (c *capturedWindows) add(w *window, all, remembers bool) {
 }
 
 func (c *capturedWindows) addRows(w *window, p *pane, all bool) {
+	if p.ledger != nil {
+		c.ledgers.add(p.ledger, all)
+	}
 	if all {
 		p.saved = 0
 	}
@@ -299,7 +319,11 @@ func NewRestoring(plan *revision.WindowProcessor) *Restoring {
 
 // Shape returns the columns of the rows and of the named tables.
 func (r *Restoring) Shape() (nodestate.Shape, map[string]*arrow.Schema) {
-	return windowShape(r.set.plan), map[string]*arrow.Schema{branchesTable: savedBranches, clockTable: savedClock, sourcesTable: savedSources}
+	tables := map[string]*arrow.Schema{branchesTable: savedBranches, clockTable: savedClock, sourcesTable: savedSources}
+	if r.set.stored != nil {
+		tables[valuesTable], tables[sketchesTable], tables[versionTable] = savedValues, savedSketches, savedVersion
+	}
+	return r.set.shape(), tables
 }
 
 // Add applies one section.
@@ -307,7 +331,9 @@ func (r *Restoring) Add(from nodestate.Section) {
 	for _, incarnation := range from.Gone {
 		delete(r.list, incarnation)
 	}
-	if from.Rows.Rows() > 0 {
+	if from.Rows.Rows() > 0 && r.set.stored != nil {
+		r.addGroups(from.Rows)
+	} else if from.Rows.Rows() > 0 {
 		r.addRows(from.Rows)
 	}
 	if from.Departed.Rows() > 0 {
@@ -323,6 +349,12 @@ func (r *Restoring) Add(from nodestate.Section) {
 					w.panes[0], w.panes = nil, w.panes[1:]
 				}
 			}
+		case valuesTable:
+			r.addValues(table.Table)
+		case sketchesTable:
+			r.addSketches(table.Table)
+		case versionTable:
+			r.set.version, r.set.round = cell(0)[0], cell(1)[0]
 		case sourcesTable:
 			for row, name := range cell(0) {
 				r.set.sources[name] = cell(1)[row]
@@ -337,11 +369,16 @@ func (r *Restoring) Add(from nodestate.Section) {
 // addRows also finds the start and the latest time of a window of release 1, whose rows count as just arrived.
 func (r *Restoring) addRows(from nodestate.Table) {
 	incarnations, firsts := from.Columns[savedIncarnation].(*array.Uint64), savedArguments+len(r.set.plan.ArgumentTypes)
-	values, aligned := newArguments(from.Columns[savedArguments:firsts]), gridOf(r.set.plan)
+	values, aligned := newArguments(from.Columns[savedArguments:firsts]), r.set.grid
 	for row, at := range from.Integers(savedTime) {
 		w := r.window(incarnations.Value(row))
 		if aligned.step > 0 {
-			r.set.paneOf(w, from.Integers(firsts)[row], aligned.last(at)).append(at, values, row)
+			first := from.Integers(firsts)[row]
+			last := first // the rules of a zone may have changed since
+			if aligned.calendar == nil {
+				last = aligned.last(at)
+			}
+			r.set.paneOf(w, first, last).append(at, values, row)
 			continue
 		}
 		if w.append(at, values, row); r.set.plan.Gap > 0 {
@@ -391,6 +428,12 @@ func (r *Restoring) Finish(cited *branch.Cited) *Set {
 		w := r.list[incarnation]
 		if r.set.plan.Gap > 0 {
 			r.set.restoreSessions(w)
+		}
+		for _, p := range w.panes {
+			if p.ledger != nil {
+				r.set.rebuild(p.ledger, nil)
+				r.set.entries += p.ledger.entries
+			}
 		}
 		_, rows, bytes := w.size()
 		w.key, r.set.windows[key] = key, w

@@ -1,6 +1,7 @@
 package window
 
 import (
+	"math"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -19,16 +20,20 @@ import (
 type Set struct {
 	plan *revision.WindowProcessor
 	grid grid
-	// slot is the start of the last window of the latest row, if slotted.
-	slot    int64
-	slotted bool
+	// slot is the last window of the latest row.
+	slot span
+	// endless is what Endless tells, and histograms tells that some aggregate is one.
+	endless, histograms bool
+	// stored is nil without EMIT EACH.
+	stored *groupsForm
 	State
 	saved savedWindows
 	spare sparePanes
-	// owners and buckets serve percentiles.
-	owners  []int
-	buckets []uint32
-	emitted Emissions
+	// owners, buckets and counters serve percentiles.
+	owners   []int
+	buckets  []int64
+	counters []counter
+	emitted  Emissions
 	// whole is the window that closes, and part one of its parts. The lists are memory that each window uses.
 	whole, part summary
 	covered     []*pane
@@ -37,8 +42,9 @@ type Set struct {
 	recent      *recentTexts
 	// drops tells that a pane needs its rows no longer once it has summed them up. Only a replay saves none.
 	drops bool
-	// view has the columns of the last batch as a pane. Its values are nil unless foldsBatches holds.
-	view pane
+	// view has the columns of the last batch as a pane. Its values are nil unless there are ledgers or foldsBatches holds.
+	view      pane
+	placement placement
 	// begun counts the branches that have got rows for WIDTH ALL.
 	begun int64
 
@@ -62,11 +68,17 @@ type State struct {
 
 	windows map[*branch.Key]*window
 	due     timers.Heap[*window]
-	sources map[int64]int64 // the latest time of each, by name, where there are several
+	sources map[int64]int64 // the latest time of each, by name, where the rows do not tell it
 	// origin is the version of the START AT that Closed belongs to.
 	origin     uint64
 	rows, pins int
 	bytes      int64
+
+	// changed has the ledgers with groups that wait for an emission. All of those leave together, which ends a round.
+	changed timers.Heap[*ledger]
+	// version is that of the last emission, and batches counts the calls of Add.
+	round, version, batches int64
+	entries                 int // of all ledgers
 }
 
 // Emissions are finished windows, with a row for each of their groups.
@@ -95,14 +107,19 @@ var ErrLate failure.Failure = &failure.LateRow{}
 func NewSet(plan *revision.WindowProcessor, origin uint64) *Set {
 	w := &Set{plan: plan, grid: gridOf(plan), owners: owners(plan.Accumulators), State: State{
 		windows: map[*branch.Key]*window{}, sources: map[int64]int64{}, Closed: watermark.None, Latest: watermark.None, origin: origin,
+		round: 1, version: math.MinInt64,
 	}}
 	w.whole.layout = newLayout(plan)
 	w.part.layout = w.whole.layout
 	w.drops = plan.UntilEnd && !w.whole.readsRows && !slices.ContainsFunc(w.owners, func(owner int) bool { return owner >= 0 })
-	if foldsBatches(plan, w.whole.layout) {
+	w.histograms = slices.ContainsFunc(plan.Accumulators, func(a revision.Accumulator) bool { return a.Histogram != nil })
+	if plan.Emit != nil {
+		w.endless, w.stored = Endless(plan), newGroupsForm(w.whole.layout)
+	}
+	if plan.Emit != nil || foldsBatches(plan, w.whole.layout) {
 		w.view.values = make([]series, len(plan.ArgumentTypes))
 	}
-	if w.whole.keyTexts > 0 {
+	if w.whole.keyTexts > 0 && plan.Emit == nil {
 		w.recent = new(recentTexts)
 	}
 	w.reset(0)
@@ -162,7 +179,19 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 	}
 	w.find(r.Branches)
 	w.pin = r.Pin
-	if w.view.values != nil && len(r.Branches.Table) == 0 && r.Count > 0 {
+	w.batches++
+	if w.endless {
+		w.Expire(now)
+	}
+	switch {
+	case r.Count == 0:
+	case w.endless && len(w.found) == 1 && !w.histograms:
+		w.look(&r, values)
+		w.enter(w.ledgerOf(w.found[0], w.onlyPane(w.found[0])), 0, r.Count, now)
+		r.Count = 0
+	case w.plan.Emit != nil:
+		w.placement.times = slices.Grow(w.placement.times[:0], r.Count)[:r.Count]
+	case w.view.values != nil && len(r.Branches.Table) == 0:
 		w.foldBatch(w.found[0], &r, values)
 		r.Count = 0
 	}
@@ -181,6 +210,8 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 		switch accumulator, cause := w.unfit(values, i); {
 		case cause != nil:
 			refused = append(refused, Failed{w.row, int32(w.plan.Accumulators[accumulator].Argument), cause})
+		case w.endless:
+			w.place(state, w.onlyPane(state), r.Times[w.row], i)
 		case w.plan.Alignment == nil && w.plan.UntilEnd:
 			w.retain(state, &state.pane, r.Times[w.row], values, i)
 		case w.plan.Alignment == nil:
@@ -189,6 +220,7 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 			refused = append(refused, Failed{w.row, -1, ErrLate})
 		}
 	}
+	w.enterPlaced(r.Count, values, now)
 	for _, state := range w.found {
 		w.arm(state)
 	}
@@ -246,7 +278,7 @@ var unbranched [1]*branch.Key
 
 // unfit finds the first histogram that has no bucket for its argument of a row.
 func (w *Set) unfit(values arguments, row int) (accumulator int, cause failure.Failure) {
-	for i := range w.plan.Accumulators {
+	for i := 0; w.histograms && i < len(w.plan.Accumulators); i++ {
 		if w.plan.Accumulators[i].Aggregate != revision.AggregatePercentile {
 			continue
 		}
@@ -289,6 +321,10 @@ func (w *Set) arrive(state *window, at int64, values arguments, row int, now int
 
 // retain adds a row to a pane of a branch.
 func (w *Set) retain(state *window, to *pane, at int64, values arguments, row int) {
+	if w.plan.Emit != nil {
+		w.place(state, to, at, row)
+		return
+	}
 	w.saved.change(state)
 	if to != &state.pane && to.saved == to.rows() && w.saved.checkpointed {
 		state.grown = append(state.grown, to)
@@ -315,9 +351,14 @@ func (w *Set) keepAlive(state *window) {
 // droppedRows is the number of rows that a pane sums up and drops at once, so that its memory grows with its groups only.
 const droppedRows = 4096
 
+// HoldsBranches reports whether the windows of a plan may outlast the TTL of their branch on a server.
+func HoldsBranches(plan *revision.WindowProcessor) bool {
+	return plan.Gap > 0 || plan.Calendar != nil || plan.Emit != nil
+}
+
 // hold keeps a branch with rows from expiring where no TTL can be known to outlast its windows.
 func (w *Set) hold(state *window) {
-	if !state.held && (w.plan.Gap > 0 || w.plan.UntilEnd) {
+	if !state.held && (HoldsBranches(w.plan) || w.plan.UntilEnd) {
 		state.key.Pin()
 		state.held = true
 	}
@@ -359,6 +400,8 @@ func (w *Set) close(state *window, at, now int64) {
 // most batches move the end of the silence, and following each cost 3 % of the whole benchmark.
 func (w *Set) arm(state *window) {
 	switch {
+	case w.endless:
+		w.armExpiry(state)
 	case w.plan.Width.Duration == 0:
 		if _, armed := state.Due(); state.held && !armed {
 			w.begun++
@@ -367,7 +410,7 @@ func (w *Set) arm(state *window) {
 	case len(state.panes) > 0 && w.plan.Gap > 0:
 		w.due.Arm(state, w.end(state.panes[0].first, state.panes[0].last))
 	case len(state.panes) > 0:
-		w.due.Arm(state, clock.Add(state.start, w.plan.Width.Duration))
+		w.due.Arm(state, w.grid.end(state.start))
 	case state.rows() > 0:
 		due := state.silent(w.plan.Width)
 		if before, armed := state.Due(); !armed || due < before {
@@ -388,6 +431,9 @@ func (w *Set) Drop(keys []*branch.Key) int {
 		}
 		_, rows, bytes := state.size()
 		w.rows, w.bytes = w.rows-rows, w.bytes-bytes
+		for _, p := range state.panes {
+			w.endLedger(p)
+		}
 		w.due.Disarm(state)
 		w.unpin(state)
 		w.saved.end(state)
@@ -402,7 +448,7 @@ func (w *Set) Drop(keys []*branch.Key) int {
 // Evicted lists the branches that have ended and are not dropped yet.
 func (w *Set) Evicted() []*branch.Key { return branch.Ended(w.windows) }
 
-// Size returns the retained rows and their bytes.
+// Size returns the retained rows and their bytes. With EMIT EACH each group is a row.
 func (w *Set) Size() (rows int, bytes int64) { return w.rows, w.bytes }
 
 // Open counts the windows that have rows.
@@ -431,6 +477,9 @@ func (w *Set) TakeOver(from *Set, carry statename.Carry, now int64) {
 	w.State = from.State
 	if carry.Arguments != nil {
 		w.rearrange(carry)
+	}
+	if w.plan.Emit != nil {
+		w.resume(carry.Aggregates, now)
 	}
 	// START AT reads the past again on purpose, and a watermark is never later than domain time.
 	reopens := w.origin != origin || from.plan.Alignment != nil && w.Closed > now

@@ -3,7 +3,9 @@ package window
 import "nervix/runtime/store/nodestate"
 
 // Replaces reports whether only the last saved table of a name counts.
-func Replaces(table string) bool { return table == clockTable || table == sourcesTable }
+func Replaces(table string) bool {
+	return table == clockTable || table == sourcesTable || table == versionTable
+}
 
 // Sieve finds what later sections of a chain have ended, so that the rest can be restored as one write. The start of a
 // branch ends only the rows that were saved before it: it goes back when a row opens an earlier window.
@@ -43,7 +45,8 @@ func (s *Sieve) Ended(section int32, table nodestate.Named, row int) bool {
 	if s.starts == nil {
 		return false
 	}
-	aligned := table.Name == "" && table.Schema.Field(len(table.Columns)-1).Name == firstWindow && table.Numbers(savedTime) != nil
+	aligned := table.Numbers(savedTime) != nil &&
+		(table.Name == "" && table.Schema.Field(len(table.Columns)-1).Name == firstWindow || table.Schema.Field(savedTime).Name == windowColumn)
 	for _, later := range s.starts[table.Numbers(savedIncarnation)[row]] {
 		if later.section > section {
 			return table.Name == branchesTable || aligned && table.Numbers(savedTime)[row] < later.start

@@ -26,6 +26,13 @@ func (s spread) store(words []uint64) {
 	words[0], words[1], words[2], words[3], words[4] = s.count, s.first, uint64(s.exponent), math.Float64bits(s.mean), math.Float64bits(s.squares)
 }
 
+// spreadOf returns that of one value.
+func spreadOf(of form, value uint64) spread {
+	s := spread{count: 1, first: value, exponent: leastExponent}
+	s.squares = s.half(of, value) // 0 unless the value is not finite
+	return s
+}
+
 // half returns half the distance of a value from the first one.
 func (s *spread) half(of form, value uint64) float64 {
 	switch {
@@ -50,6 +57,14 @@ func exponentOf(value float64) int {
 
 // foldSpread walks the rows for the scale, for the mean and for the squares. Invariant: spreads are zero between calls.
 func (s *summary) foldSpread(slot *slot, values *series, from int, groups []int32) {
+	if s.lasting { // the digits must not depend on how the rows were cut into batches
+		for n, group := range groups {
+			if words := s.record(int(group))[slot.word:]; !values.isNull(from + n) {
+				loadSpread(words).merged(slot.value, spreadOf(slot.value, values.bits(from+n))).store(words)
+			}
+		}
+		return
+	}
 	if len(s.spreads) < s.groups {
 		s.spreads = make([]spread, 2*s.groups)
 	}
@@ -91,12 +106,18 @@ func (s spread) merged(of form, more spread) spread {
 	if more.count == 0 {
 		return s
 	}
+	both, _ := s.joined(of, more)
+	return both
+}
+
+// joined is merged for spreads with values. It also returns the distance of their means, in the scale of the result.
+func (s spread) joined(of form, more spread) (spread, float64) {
 	apart := s.half(of, more.first)
 	exponent, share := max(s.exponent, more.exponent, exponentOf(apart)), float64(more.count)/float64(s.count+more.count)
 	mean := math.Ldexp(s.mean, s.exponent-exponent)
 	distance := math.Ldexp(apart, -exponent) + math.Ldexp(more.mean, more.exponent-exponent) - mean
 	squares := math.Ldexp(s.squares, 2*(s.exponent-exponent)) + math.Ldexp(more.squares, 2*(more.exponent-exponent))
-	return spread{s.count + more.count, s.first, exponent, mean + distance*share, squares + distance*distance*share*float64(s.count)}
+	return spread{s.count + more.count, s.first, exponent, mean + distance*share, squares + distance*distance*share*float64(s.count)}, distance
 }
 
 // result returns a variance or a standard deviation; false where there are too few values.

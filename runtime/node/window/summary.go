@@ -13,7 +13,7 @@ import (
 )
 
 // summary stands for some rows: it has a record for each of their groups, in the order of their first rows. Rows are
-// folded into it and other summaries merged, each behind what it has. Summaries are never saved.
+// folded into it and other summaries merged, each behind what it has.
 type summary struct {
 	*layout
 	groups int
@@ -25,6 +25,8 @@ type summary struct {
 	tallies []tally
 	// index is an open hash table of the groups, which it counts from 1. Its size is a power of two.
 	index []int32
+	// unsavedValues have come into the tallies since the last capture, if the layout tracks them.
+	unsavedValues []distinctValue
 }
 
 // The words with which every record begins. Two for each grouped field follow: whether it has a value, and its bits.
@@ -44,6 +46,8 @@ type layout struct {
 	wordsEach, textsEach, listsEach, talliesEach, keyTexts int
 	// readsRows tells that some aggregate has no summary.
 	readsRows bool
+	// lasting tells that the summaries are those of ledgers, and tracks that somebody saves what their tallies get.
+	lasting, tracks bool
 
 	// Memory that all summaries of a set use in turn.
 	numbers    []int32
@@ -56,11 +60,16 @@ type layout struct {
 type slot struct {
 	*revision.Accumulator
 	method method
-	// value is the form of the argument. A choice compares the argument by, in the form key.
+	// value is the form of the argument. A choice compares the argument by, and pairs have it as their second value.
+	// key is its form.
 	value, key form
 	by         uint32
 	// The places in the record. Only a text has text or keyText, and only a collection has list.
 	word, text, keyText, list, tally int
+	// words is how many it has of those.
+	words int
+	// sketched tells that its tally is a sketch, and required that the routes expect no null.
+	sketched, required bool
 }
 
 // method is how the state of an aggregate takes rows.
@@ -72,6 +81,7 @@ const (
 	adding           // the words of a total
 	choosing         // those of a choice
 	spreading        // those of a spread
+	pairing          // those of pairs
 	tallying
 	reading // the rows of each window
 )
@@ -103,7 +113,7 @@ func formOf(t datatype.Type) form {
 }
 
 func newLayout(plan *revision.WindowProcessor) *layout {
-	l := &layout{slots: make([]slot, len(plan.Accumulators)), wordsEach: keyWords}
+	l := &layout{slots: make([]slot, len(plan.Accumulators)), wordsEach: keyWords, lasting: plan.Emit != nil}
 	for _, i := range plan.Groups {
 		s := &l.slots[i]
 		s.value, s.word = formOf(plan.Accumulators[i].Type), reserve(&l.wordsEach, 2)
@@ -117,7 +127,10 @@ func newLayout(plan *revision.WindowProcessor) *layout {
 		if s.Accumulator = &plan.Accumulators[i]; methodOf(s.Aggregate) != stateless {
 			s.method, s.value = methodOf(s.Aggregate), formOf(plan.ArgumentTypes[s.Argument])
 			l.place(s, plan)
+		} else if s.Aggregate == revision.AggregateRows {
+			s.word, s.words = rowsWord, 1
 		}
+		s.required = l.lasting && slices.Contains(plan.Emit.Required, uint32(i))
 	}
 	return l
 }
@@ -137,7 +150,9 @@ func methodOf(aggregate revision.Aggregate) method {
 		return choosing
 	case revision.AggregateStddev, revision.AggregateStddevPop, revision.AggregateStddevSamp, revision.AggregateVarPop, revision.AggregateVarSamp:
 		return spreading
-	case revision.AggregateCountDistinct, revision.AggregatePercentile:
+	case revision.AggregateCorr, revision.AggregateCovarSamp:
+		return pairing
+	case revision.AggregateCountDistinct, revision.AggregatePercentile, revision.AggregateApproxCountDistinct, revision.AggregateApproxPercentile:
 		return tallying
 	case revision.AggregateQuantile, revision.AggregateCollect:
 		return reading
@@ -148,17 +163,19 @@ func methodOf(aggregate revision.Aggregate) method {
 func (l *layout) place(s *slot, plan *revision.WindowProcessor) {
 	switch s.method {
 	case counting:
-		s.word = reserve(&l.wordsEach, 1)
+		s.words = 1
 	case adding:
-		s.word = reserve(&l.wordsEach, totalWords)
+		s.words = totalWords
 	case spreading:
-		s.word = reserve(&l.wordsEach, spreadWords)
+		s.words = spreadWords
+	case pairing:
+		s.words, s.by, s.key = pairsWords, s.By, formOf(plan.ArgumentTypes[s.By])
 	case tallying:
-		s.tally = reserve(&l.talliesEach, 1)
+		s.tally, s.sketched = reserve(&l.talliesEach, 1), sketches(plan, s.Accumulator)
 	case reading:
 		l.readsRows = true
 	case choosing:
-		s.word, s.by = reserve(&l.wordsEach, choiceWords), s.Argument
+		s.words, s.by = choiceWords, s.Argument
 		if s.Aggregate == revision.AggregateArgMin || s.Aggregate == revision.AggregateArgMax {
 			s.by = s.By
 		}
@@ -175,6 +192,7 @@ func (l *layout) place(s *slot, plan *revision.WindowProcessor) {
 		}
 	case stateless:
 	}
+	s.word = reserve(&l.wordsEach, s.words)
 }
 
 func (s *summary) record(group int) []uint64 {
@@ -285,7 +303,7 @@ func (s *summary) number(p *pane, from, to int) []int32 {
 		hash := uint64(0)
 		for _, key := range s.keys {
 			values, present, value, text := &p.values[key.Argument], uint64(0), uint64(0), ""
-			switch hash = bits.RotateLeft64(hash, 5) * 0x9e3779b97f4a7c15; {
+			switch hash = stirred(hash); {
 			case values.isNull(row):
 			case key.value == textForm:
 				present, text = 1, values.texts[row]
@@ -302,6 +320,24 @@ func (s *summary) number(p *pane, from, to int) []int32 {
 		s.numbers[row-from] = int32(s.locate(s.probe, s.probeTexts))
 	}
 	return s.numbers
+}
+
+// stirred prepares the hash of some keys for the next one.
+func stirred(hash uint64) uint64 { return bits.RotateLeft64(hash, 5) * golden }
+
+// rehash gives a record the hash that number finds for its keys.
+func (s *summary) rehash(group int) {
+	record, hash := s.record(group), uint64(0)
+	for _, key := range s.keys {
+		switch hash = stirred(hash); {
+		case record[key.word] == 0:
+		case key.value == textForm:
+			hash ^= maphash.String(seed, s.textsOf(group)[key.text])
+		default:
+			hash ^= maphash.Comparable(seed, record[key.word+1])
+		}
+	}
+	record[hashWord] = hash
 }
 
 // identity gives equal values equal bits: both zeros are one value, and so are all NaNs.

@@ -71,7 +71,7 @@ func (w *window) leaving(step revision.WindowBound, full bool) int {
 	return count
 }
 
-// Deadline returns the time, of the kind of Closed, at which the next window ends.
+// Deadline returns the time, of the kind of Closed, at which the next window ends, or else the domain time for Expire.
 func (w *Set) Deadline() (int64, bool) { return w.due.Next() }
 
 // DueAt reports whether a window ends at or before such a time.
@@ -134,6 +134,9 @@ func (w *Set) OwnWatermark(now int64) int64 {
 
 // Earliest returns a time that no later emission is older than.
 func (w *Set) Earliest() int64 {
+	if w.endless {
+		return math.MaxInt64 // a result is dated at its emission
+	}
 	if w.plan.Gap > 0 {
 		low := clock.Sub(w.Closed, w.plan.Gap)
 		if w.rows == 0 && w.Closed == watermark.None {

@@ -31,6 +31,8 @@ type Changes struct {
 	Named []func() (Named, error)
 	// Live is the number of rows of the complete state.
 	Live int
+	// Extra is added to the rows of the write, where Live counts a large row as several.
+	Extra int
 	// Settled is called with the outcome of the write; it may be nil.
 	Settled func(err error)
 }
@@ -152,7 +154,7 @@ func (k *Checkpointer) write(ctx context.Context, changes *Changes, own *turn) (
 			return 0, written(k.Place.String(), err)
 		}
 	}
-	rows := section.Rows.Rows() + section.Departed.Rows() + len(section.Gone)
+	rows := section.Rows.Rows() + section.Departed.Rows() + len(section.Gone) + changes.Extra
 	for _, table := range changes.Named {
 		named, err := table()
 		if err != nil {

@@ -21,7 +21,7 @@ type Carry struct {
 	Aggregates []int
 	// AddsAggregates tells that one of those is new, and counts from the change on.
 	AddsAggregates bool
-	// Replaces tells that a saved argument or column goes while a new one comes, as when it is renamed or gets another
+	// Replaces tells that a saved argument, column or aggregate goes while a new one comes, as when it is renamed or gets another
 	// type. Results then lack values that they would have had without the change.
 	Replaces bool
 }
@@ -49,7 +49,7 @@ func Continues(before string, after *revision.StateMeaning) (Carry, bool) {
 	case strings.HasPrefix(is.frame, "DEDUPLICATOR"):
 		return Carry{}, true
 	case strings.Contains(is.frame, "\n"+KeepsAggregates+"\n"):
-		return aggregates(was, is), true
+		return aggregates(was, is)
 	case strings.HasPrefix(is.frame, "WINDOW"):
 		return windows(was, is, after.Optional)
 	}
@@ -59,17 +59,21 @@ func Continues(before string, after *revision.StateMeaning) (Carry, bool) {
 	return Carry{Replaces: !slices.EqualFunc(was.rows, is.rows, func(was, is []column) bool { return has(was, is) || has(is, was) })}, true
 }
 
-func aggregates(was, is name) Carry {
+func aggregates(was, is name) (Carry, bool) {
 	carry, left := Carry{Aggregates: make([]int, len(is.aggregates))}, slices.Clone(was.aggregates)
 	for i, wanted := range is.aggregates {
 		// Equal aggregates are volatile, and each has a value of its own.
-		if carry.Aggregates[i] = slices.Index(left, wanted); carry.Aggregates[i] >= 0 {
+		switch carry.Aggregates[i] = slices.Index(left, wanted); {
+		case carry.Aggregates[i] >= 0:
 			left[carry.Aggregates[i]] = ""
-		} else if !stateless.MatchString(wanted) {
+		case strings.HasPrefix(wanted, ofGroup):
+			return Carry{}, false
+		case !strings.HasPrefix(wanted, ofWindow):
 			carry.AddsAggregates = true
 		}
 	}
-	return carry
+	carry.Replaces = carry.AddsAggregates && slices.ContainsFunc(left, func(call string) bool { return call != "" && !strings.HasPrefix(call, ofWindow) })
+	return carry, true
 }
 
 func windows(was, is name, optional []uint32) (Carry, bool) {

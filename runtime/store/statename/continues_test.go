@@ -35,6 +35,38 @@ UNBRANCHED`
 	require.False(t, continues, "older rows have no value for a required argument")
 }
 
+func TestAWindowWithEmitEachGoesOnWithTheAggregatesThatStay(t *testing.T) {
+	const (
+		shop  = "argument 0 STRING (column INPUT 0)\n(aggregate GROUPED (column INPUT 0)) over argument 0\n"
+		sum   = "argument 1 I64 (column INPUT 1)\n(aggregate SUM (column INPUT 1)) over argument 1\n"
+		minus = "argument 1 I64 (unary NEGATE (column INPUT 1))\n(aggregate SUM (unary NEGATE (column INPUT 1))) over argument 1\n"
+		rows  = "(aggregate ROWS) over argument 0\n"
+		stamp = "(aggregate WINDOW_VERSION) over argument 0\n"
+		from  = "FROM (shop STRING, cents I64)\nUNBRANCHED"
+	)
+	name := func(aggregates string) string { return bounds + aggregates + KeepsAggregates + "\n" + from }
+	rate := func(kind string) string {
+		return name(shop + "argument 1 I64 (column INPUT 1)\nargument 2 " + kind + " (lookup \"rates\" 1 (column INPUT 0))\n" +
+			"(aggregate ARG_MAX (column INPUT 1) (lookup \"rates\" 1 (column INPUT 0))) over argument 1\n")
+	}
+	for _, c := range []struct {
+		before, after string
+		want          Carry
+	}{
+		{name(shop + sum + rows), name(shop + rows + stamp + sum), Carry{Aggregates: []int{0, 2, -1, 1}}},
+		{name(shop + sum + rows), name(shop + sum), Carry{Aggregates: []int{0, 1}}},
+		{name(shop + sum + stamp), name(shop + sum + rows), Carry{Aggregates: []int{0, 1, -1}, AddsAggregates: true}},
+		{name(shop + sum), name(shop + minus), Carry{Aggregates: []int{0, -1}, AddsAggregates: true, Replaces: true}},
+		{rate("I64"), rate("STRING"), Carry{Aggregates: []int{0, -1}, AddsAggregates: true, Replaces: true}},
+	} {
+		carry, continues := Continues(c.before, &revision.StateMeaning{Text: c.after})
+		require.True(t, continues, c.after)
+		require.Equal(t, c.want, carry, c.after)
+	}
+	_, continues := Continues(name(shop+sum), &revision.StateMeaning{Text: bounds + shop + sum + from})
+	require.False(t, continues, "rows cannot be made of aggregates")
+}
+
 func TestWhatEndsState(t *testing.T) {
 	sum := func(from string) string {
 		return bounds + "argument 0 I64 (column INPUT 0)\n(aggregate SUM (column INPUT 0)) over argument 0\nFROM " + from

@@ -32,8 +32,6 @@ var (
 	input     = regexp.MustCompile(`^(RELAY|FROM|RIGHT FROM) \(([^()]*)\)(.*)$`)
 	argument  = regexp.MustCompile(`^argument \d+ (.*)$`)
 	aggregate = regexp.MustCompile(`^\((?:percentile (?:\S+ ){4}(\d+) |aggregate ).* over argument (\d+)$`)
-	// stateless matches the aggregates that need no row from before a change.
-	stateless = regexp.MustCompile(`^\(aggregate (?:WINDOW_|GROUPED)`)
 )
 
 // parse is false for a text that names no state with rows.
@@ -53,17 +51,39 @@ func parse(text string) (n name, ok bool) {
 		if found := argument.FindStringSubmatch(line); found != nil {
 			n.arguments = append(n.arguments, found[1])
 		} else if found := aggregate.FindStringSubmatch(line); found != nil {
+			at, _ := strconv.Atoi(found[2])
 			histogram := ""
-			if at, _ := strconv.Atoi(found[2]); found[1] != "" && at < len(n.arguments) {
+			if found[1] != "" && at < len(n.arguments) {
 				histogram = found[1] + " " + n.arguments[at]
 			}
 			n.histograms = append(n.histograms, histogram)
-			n.aggregates = append(n.aggregates, line[:strings.LastIndex(line, " over argument ")])
+			n.aggregates = append(n.aggregates, n.typed(line[:strings.LastIndex(line, " over argument ")], at))
 		} else {
 			n.frame += line + "\n"
 		}
 	}
 	return n, true
+}
+
+// Beginnings of aggregates.
+const (
+	ofWindow = "(aggregate WINDOW_"
+	ofRows   = "(aggregate ROWS"
+	ofGroup  = "(aggregate GROUPED"
+)
+
+// typed adds to a call its first argument, which has a number, and its last one. Only those tell their types: a lookup
+// reads the same when its field has another.
+func (n *name) typed(call string, first int) string {
+	if strings.HasPrefix(call, ofWindow) || strings.HasPrefix(call, ofRows) || first >= len(n.arguments) {
+		return call
+	}
+	for _, last := range n.arguments {
+		if _, structure, _ := strings.Cut(last, " ("); strings.HasSuffix(call, " ("+structure+")") {
+			return call + n.arguments[first] + last
+		}
+	}
+	return call + n.arguments[first]
 }
 
 // columns reads a list as CREATE SCHEMA has it. A comma within a type, as in ARRAY<F32, 3>, ends no column.

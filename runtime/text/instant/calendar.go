@@ -83,6 +83,29 @@ func (z Zone) Truncate(nanoseconds int64, unit Part) (int64, bool) {
 	return z.Instant(time.Date(year, month, day, 0, 0, 0, 0, time.UTC).Unix(), 0)
 }
 
+// End returns the instant at which the clocks of the zone leave the day or longer unit of an instant for the last time;
+// false when it is out of range.
+func (z Zone) End(nanoseconds int64, unit Part) (int64, bool) {
+	clock := z.clock(nanoseconds)
+	year, month, day := clock.Date()
+	switch unit {
+	case Day:
+		day++
+	case Week:
+		day += 7 - (int(clock.Weekday())+6)%7
+	default:
+		month, day = month-(month-1)%time.Month(lengths[unit])+time.Month(lengths[unit]), 1
+	}
+	next := time.Date(year, month, day, 0, 0, 0, 0, time.UTC).Unix()
+	for _, offset := range [...]int64{z.offset(next + secondsPerDay), z.offset(next - secondsPerDay)} {
+		if z.offset(next-offset-1) == offset {
+			return join(next-offset, 0)
+		}
+	}
+	jump, _ := time.Unix(z.resolve(next), 0).In(z.location).ZoneBounds() // the clocks skipped the last second
+	return join(jump.Unix(), 0)
+}
+
 // Add returns an instant plus so many units; false when it is out of range. Days and longer units keep the time on the
 // clocks of the zone, and a day that a month lacks becomes its last.
 func (z Zone) Add(nanoseconds, count int64, unit Part) (int64, bool) {
