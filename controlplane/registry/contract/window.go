@@ -80,6 +80,7 @@ func (r *resolver) extent(m *model.WindowProcessor) {
 
 // calendar checks that the unit is the only bound of a calendar window, and that its zone is known.
 func (r *resolver) calendar(m *model.WindowProcessor) {
+	r.released("calendar", "WIDTH "+m.Calendar.Unit.String())
 	var none model.WindowBound
 	if m.All || m.Session != nil || m.Width != none || m.Step != none || m.Alignment == nil || m.Alignment.Offset != nil {
 		r.report.Add("calendar", &failure.OutOfRange{Subject: "WIDTH " + m.Calendar.Unit.String(), Requirement: "is ALIGNED, and takes no other bound"})
@@ -96,6 +97,7 @@ func (r *resolver) emit(m *model.WindowProcessor) {
 	if m.Emit == nil {
 		return
 	}
+	r.released("emit", "EMIT EACH")
 	r.positive("emit.each", "EMIT EACH", m.Emit.Each.Nanoseconds)
 	refuse := func(requirement string) {
 		r.report.Add("emit", &failure.MisplacedClause{Clause: "EMIT EACH", Requirement: requirement})
@@ -115,6 +117,13 @@ func (r *resolver) emit(m *model.WindowProcessor) {
 		r.positive("emit.ttl", "TTL", m.Emit.TTL.Nanoseconds)
 	default:
 		r.report.Add("emit.ttl", &failure.MisplacedClause{Clause: "TTL", Requirement: "needs WIDTH ALL; leave it out, because other groups end with their window"})
+	}
+}
+
+// released refuses a clause that a node of the cluster may not know yet, so that a preview tells of it in its own words.
+func (r *resolver) released(path, clause string) {
+	if r.report.Upgrading {
+		r.report.Add(path, &failure.ReleasePending{Feature: clause})
 	}
 }
 
