@@ -121,6 +121,8 @@ func TestATotalNeitherHoldsNorMovesTheWatermark(t *testing.T) {
 				time.Sleep(2 * time.Second)
 			}
 			p.crash()
+			time.Sleep(2 * time.Minute)
+			p.survey()
 			time.Sleep(time.Minute)
 			latest, _ := p.progress.Latest()
 			require.InDelta(t, bubbleStart-int64(age), latest, float64(3*time.Second))

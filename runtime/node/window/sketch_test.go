@@ -83,7 +83,7 @@ func TestApproxCountDistinctStaysWithinItsError(t *testing.T) {
 func TestMergedSketchesEqualOneOfAllValues(t *testing.T) {
 	for _, sizes := range [][]uint64{{100, 100}, {200, 200}, {10, 1_000_000}, {5000, 10}, {5000, 5000}} {
 		var all, merged sketch
-		next := uint64(0)
+		next, count := uint64(0), uint64(0)
 		for _, size := range sizes {
 			var part sketch
 			for next -= next / 4; size > 0; size, next = size-1, next+1 {
@@ -91,9 +91,10 @@ func TestMergedSketchesEqualOneOfAllValues(t *testing.T) {
 				part.note(hashOfBits(next))
 			}
 			merged.merge(&part, 1)
+			count = max(count, next)
 		}
 		require.Equal(t, all.distinct(), merged.distinct())
-		require.InEpsilon(t, next, merged.distinct(), 0.05)
+		require.InEpsilon(t, count, merged.distinct(), 0.05)
 	}
 }
 
