@@ -201,6 +201,12 @@ var benchAggregates = map[function.ID]revision.Accumulator{
 		Aggregate: revision.AggregatePercentile, Type: datatype.Type{Kind: datatype.KindF64},
 		Histogram: &revision.Histogram{Percent: 95, Buckets: 100, Maximum: 1e5},
 	},
+	function.ApproxCountDistinct: {Aggregate: revision.AggregateApproxCountDistinct, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.ApproxPercentile:    {Aggregate: revision.AggregateApproxPercentile, Type: datatype.Type{Kind: datatype.KindF64}, Percent: 95},
+	function.Corr:                {Aggregate: revision.AggregateCorr, Type: datatype.Type{Kind: datatype.KindF64}},
+	function.CovarSamp:           {Aggregate: revision.AggregateCovarSamp, Type: datatype.Type{Kind: datatype.KindF64}},
+	function.WindowVersion:       {Aggregate: revision.AggregateWindowVersion, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.WindowClosed:        {Aggregate: revision.AggregateWindowClosed, Type: datatype.Type{Kind: datatype.KindBool}},
 }
 
 // A new aggregate cannot be forgotten.
