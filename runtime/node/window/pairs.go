@@ -48,14 +48,14 @@ func (p pairs) merged(slot *slot, more pairs) (both pairs) {
 	both.one, oneApart = p.one.joined(slot.value, more.one)
 	both.other, otherApart = p.other.joined(slot.key, more.other)
 	weight := float64(more.one.count) / float64(both.one.count) * float64(p.one.count)
-	both.products = math.Ldexp(p.products, p.exponent()-both.exponent()) + math.Ldexp(more.products, more.exponent()-both.exponent()) + oneApart*otherApart*weight
+	both.products = scaled(p.products, p.exponent()-both.exponent()) + scaled(more.products, more.exponent()-both.exponent()) + oneApart*otherApart*weight
 	return both
 }
 
 // result returns a correlation or a covariance; false where there is none.
 func (p pairs) result(aggregate revision.Aggregate) (float64, bool) {
 	if aggregate == revision.AggregateCovarSamp {
-		return math.Ldexp(p.products/float64(p.one.count-1), p.exponent()+2), p.one.count > 1
+		return scaled(p.products/float64(p.one.count-1), p.exponent()+2), p.one.count > 1
 	}
 	squares := p.one.squares * p.other.squares
 	return max(-1, min(1, p.products/math.Sqrt(squares))), p.one.count > 1 && squares != 0

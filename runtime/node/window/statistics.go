@@ -55,6 +55,18 @@ func exponentOf(value float64) int {
 	return exponent
 }
 
+// scaled is math.Ldexp, which takes many times as long for a power of two that is a float itself.
+func scaled(value float64, exponent int) float64 {
+	const bias, fractionBits = 1023, 52
+	switch {
+	case value == 0:
+		return value
+	case exponent > -bias && exponent <= bias:
+		return value * math.Float64frombits(uint64(exponent+bias)<<fractionBits)
+	}
+	return math.Ldexp(value, exponent)
+}
+
 // foldSpread walks the rows for the scale, for the mean and for the squares. Invariant: spreads are zero between calls.
 func (s *summary) foldSpread(slot *slot, values *series, from int, groups []int32) {
 	if s.lasting { // the digits must not depend on how the rows were cut into batches
@@ -82,10 +94,10 @@ func (s *summary) foldSpread(slot *slot, values *series, from int, groups []int3
 		of.exponent = max(of.exponent, exponentOf(of.half(slot.value, value)))
 	})
 	each(func(_ int32, of *spread, value uint64) {
-		of.mean += math.Ldexp(of.half(slot.value, value), -of.exponent)
+		of.mean += scaled(of.half(slot.value, value), -of.exponent)
 	})
 	each(func(_ int32, of *spread, value uint64) {
-		distance := math.Ldexp(of.half(slot.value, value), -of.exponent) - of.mean/float64(of.count)
+		distance := scaled(of.half(slot.value, value), -of.exponent) - of.mean/float64(of.count)
 		of.squares += distance * distance
 	})
 	each(func(group int32, of *spread, _ uint64) {
@@ -114,9 +126,9 @@ func (s spread) merged(of form, more spread) spread {
 func (s spread) joined(of form, more spread) (spread, float64) {
 	apart := s.half(of, more.first)
 	exponent, share := max(s.exponent, more.exponent, exponentOf(apart)), float64(more.count)/float64(s.count+more.count)
-	mean := math.Ldexp(s.mean, s.exponent-exponent)
-	distance := math.Ldexp(apart, -exponent) + math.Ldexp(more.mean, more.exponent-exponent) - mean
-	squares := math.Ldexp(s.squares, 2*(s.exponent-exponent)) + math.Ldexp(more.squares, 2*(more.exponent-exponent))
+	mean := scaled(s.mean, s.exponent-exponent)
+	distance := scaled(apart, -exponent) + scaled(more.mean, more.exponent-exponent) - mean
+	squares := scaled(s.squares, 2*(s.exponent-exponent)) + scaled(more.squares, 2*(more.exponent-exponent))
 	return spread{s.count + more.count, s.first, exponent, mean + distance*share, squares + distance*distance*share*float64(s.count)}, distance
 }
 
@@ -131,7 +143,7 @@ func (s spread) result(aggregate revision.Aggregate) (float64, bool) {
 	}
 	variance := s.squares / float64(freedom)
 	if aggregate == revision.AggregateVarPop || aggregate == revision.AggregateVarSamp {
-		return math.Ldexp(variance, 2*(s.exponent+1)), freedom > 0
+		return scaled(variance, 2*(s.exponent+1)), freedom > 0
 	}
-	return math.Ldexp(math.Sqrt(variance), s.exponent+1), freedom > 0
+	return scaled(math.Sqrt(variance), s.exponent+1), freedom > 0
 }
