@@ -76,7 +76,7 @@ func (r *reading) deadStep(word string) bool {
 	extent, _ := r.in(nspl.NsplParserRULE_windowExtent)
 	words := r.words(extent.Start)
 	step := slices.Index(words, "step")
-	if step < 0 || slices.Contains(words[step:], "aligned") {
+	if step < 0 || slices.Contains(words[step:], "aligned") || r.within(nspl.NsplParserRULE_emitEach) {
 		return false
 	}
 	counted := slices.Contains(words[:step], "messages")
