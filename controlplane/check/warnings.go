@@ -86,7 +86,7 @@ func emptyAggregates(graph *registry.Graph, m *model.WindowProcessor) (warnings 
 	for i := range resolved.Routes {
 		built := &resolved.Routes[i].Construction
 		for j, step := range built.Steps[len(built.Steps)-len(m.Routes[i].Set):] { // grouped fields and the rank come first
-			if field := &built.Output.Fields[step.Output]; step.Value != nil && !field.Nullable && typing.MayBeEmpty(step.Value) {
+			if field := &built.Output.Fields[step.Output]; step.Value != nil && !field.Nullable && typing.MayBeEmpty(step.Value, false) {
 				warnings = append(warnings, &failure.EmptyAggregate{Name: field.Name, Place: failure.AtPath(fmt.Sprintf("routes[%d].set[%d]", i, j))})
 			}
 		}

@@ -39,7 +39,11 @@ func (d *description) window(m *model.WindowProcessor) {
 		}
 	}
 	d.retained()
-	if local, _ := d.local(); local.Running && (m.Width.Duration != nil || m.Calendar != nil) {
+	local, _ := d.local()
+	for _, notice := range local.Notices {
+		d.line("warning", notice.Text)
+	}
+	if local.Running && (m.Width.Duration != nil || m.Calendar != nil) {
 		d.line("late_rows", local.Late)
 		if local.Watermark != nil {
 			d.line("watermark", string(instant.Append(nil, *local.Watermark)))

@@ -22,7 +22,7 @@ type accumulators struct {
 	list      []revision.Accumulator
 	indexes   map[string]uint32
 	arguments []typing.Expression
-	// required are the columns that have a value in every window with rows.
+	// required are the columns that have a value in every group of EMIT EACH.
 	required []uint32
 	// meaning lists what was collected, in the order of the columns that saved state has.
 	meaning []string
@@ -55,7 +55,7 @@ func (a *accumulators) column(e, argument typing.Expression, made revision.Accum
 	if by, is := e.(*typing.Aggregate); is && by.By != nil {
 		made.By = a.argument(by.By, fresh)
 	}
-	if !e.Facts().Nullable && !typing.MayBeEmpty(e) {
+	if !e.Facts().Nullable && !typing.MayBeEmpty(e, true) {
 		a.required = append(a.required, column)
 	}
 	a.list = append(a.list, made)

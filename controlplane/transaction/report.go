@@ -44,7 +44,7 @@ func (r *Inspection) Lines() []string {
 		t.line("keeps", fmt.Sprintf("%d retained row(s) of %s; a new %s is null in them", d.Rows, keyText(d.Node), value))
 	}
 	for _, d := range r.Partial {
-		t.line("keeps", fmt.Sprintf("%d group(s) of %s; a new aggregate counts only the rows from the commit on", d.Rows, keyText(d.Node)))
+		t.line("keeps", fmt.Sprintf("%d group(s) of %s; a new aggregate counts only the rows from the commit on; %s", d.Rows, keyText(d.Node), QuietGroups))
 	}
 	operations, steps := r.ordered()
 	for _, o := range operations {

@@ -112,7 +112,7 @@ func (d *Domain) run(tasks []*node.Task) {
 func (s *Snapshot) link() {
 	node.Link(slices.Concat(s.Tasks, s.channels.all()))
 	for _, f := range s.layout.flows {
-		if found, runs := s.byID[f.identity]; runs && f.identity.Kind == revision.NodeKindIngestor {
+		if found, runs := s.byID[f.identity]; runs && found.task.ReadsOn() {
 			found.task.Expect(s.layout.waitAhead(f))
 		}
 	}

@@ -76,7 +76,9 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 			i.Watermark = mark
 		}
 		if i.Readiness == nil || i.Readiness.Err == nil { // a connection that fails is the one to show
-			i.Readiness, i.Notices = found.readiness(), task.Notices()
+			if i.Readiness = found.readiness(); i.Readiness != nil || i.Notices == nil {
+				i.Notices = task.Notices()
+			}
 		}
 		failed, general := task.Errors()
 		i.MessageErrors, i.GeneralErrors = i.MessageErrors+failed, i.GeneralErrors+general

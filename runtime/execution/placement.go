@@ -191,16 +191,20 @@ func walk(relays []string, at map[string][]*flow, on func(*flow) []string) {
 // needsBehind returns what the steps downstream of a relay need.
 func (l *layout) needsBehind(relay string) (needs node.Needs) {
 	walk([]string{relay}, l.consumers, func(f *flow) []string {
-		needs |= l.needs[f.identity]
+		if needs |= l.needs[f.identity]; f.redates {
+			return nil
+		}
 		return f.to
 	})
 	return needs
 }
 
-// waitAhead returns the longest time for which one step keeps back a record that an ingestor awaits.
-func (l *layout) waitAhead(ingestor flow) time.Duration {
-	longest := ingestor.wait
-	walk(ingestor.to, l.consumers, func(f *flow) []string {
+// waitAhead returns the longest time for which one step keeps back a row that an ingestor or a window awaits.
+func (l *layout) waitAhead(source flow) (longest time.Duration) {
+	if len(source.from) == 0 {
+		longest = source.wait // that of a window lies before its results
+	}
+	walk(source.to, l.consumers, func(f *flow) []string {
 		if longest = max(longest, f.wait); !f.onward {
 			return nil
 		}
@@ -209,13 +213,16 @@ func (l *layout) waitAhead(ingestor flow) time.Duration {
 	return longest
 }
 
-// ingestorsBefore lists the ingestors upstream of a step, and reports whether any step there redates its rows.
+// ingestorsBefore lists the ingestors upstream of a step, and reports whether any step there redates its rows. The list ends
+// at such a step, unless it is for another one: the TTL of a total must know of every outage.
 func (l *layout) ingestorsBefore(f flow) (ingestors []*flow, redated bool) {
 	walk(f.from, l.producers, func(before *flow) []string {
 		if before.identity.Kind == revision.NodeKindIngestor {
 			ingestors = append(ingestors, before)
 		}
-		redated = redated || before.redates
+		if redated = redated || before.redates; before.redates && !f.redates {
+			return nil
+		}
 		return before.from
 	})
 	return ingestors, redated

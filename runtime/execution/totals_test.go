@@ -2,7 +2,6 @@ package execution
 
 import (
 	"encoding/json"
-	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -12,6 +11,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/store/statename"
+	"nervix/runtime/watermark"
 )
 
 // runningSum emits each second. Without a width it has WIDTH ALL.
@@ -49,13 +49,15 @@ func TestASinkThatIsDownGetsTwoVersions(t *testing.T) {
 		r.Nodes[1].Plan.(*revision.Emitter).Delivery.Retry = revision.Retry{Backoff: int64(time.Second), Max: int64(time.Second)}
 		p := startProcess(t, r, nil)
 		p.sink.fail(errBroken)
-		for offset := range int64(30) {
+		for offset := range int64(40) {
 			p.deliver(amounts(0, offset, 1)...)
 			time.Sleep(2 * time.Second)
 		}
+		require.Contains(t, p.inspect().Notices[0].Text, "more than a minute late")
 		p.sink.fail(nil)
 		time.Sleep(10 * time.Second)
-		require.Equal(t, []string{sumText("a", 1), sumText("a", 30)}, p.published())
+		require.Empty(t, p.inspect().Notices)
+		require.Equal(t, []string{sumText("a", 1), sumText("a", 40)}, p.published())
 	})
 }
 
@@ -108,7 +110,7 @@ func TestATotalGoesOnBesideANewAggregate(t *testing.T) {
 }
 
 // The window behind the total counts its versions, which are dated at their emissions.
-func TestATotalNeitherHoldsNorMovesTheWatermark(t *testing.T) {
+func TestATotalGivesDomainTimeAndMovesNoSource(t *testing.T) {
 	for _, age := range []time.Duration{0, 24 * time.Hour} {
 		synctest.Test(t, func(t *testing.T) {
 			behind := tumbling(time.Minute)
@@ -121,12 +123,55 @@ func TestATotalNeitherHoldsNorMovesTheWatermark(t *testing.T) {
 				time.Sleep(2 * time.Second)
 			}
 			p.crash()
-			time.Sleep(2 * time.Minute)
-			p.survey()
-			time.Sleep(time.Minute)
+			time.Sleep(55 * time.Second)
+			require.Empty(t, p.published())
+			time.Sleep(2 * time.Second)
+			require.Equal(t, []string{sumText("a", 3)}, p.published())
 			latest, _ := p.progress.Latest()
-			require.InDelta(t, bubbleStart-int64(age), latest, float64(3*time.Second))
-			require.Equal(t, age == 0, slices.Equal([]string{sumText("a", 3)}, p.published()))
+			require.Less(t, latest, bubbleStart-int64(age)+int64(3*time.Second))
 		})
 	}
+}
+
+func TestAnOutageEndsNoGroup(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		plan := runningSum(0)
+		p := startProcess(t, dated(plan), nil)
+		time.Sleep(2 * time.Minute)
+		p.deliver(amounts(0, 0, 1)...)
+		time.Sleep(2 * time.Second)
+		plan = runningSum(0)
+		plan.Emit.TTL, p.graph = int64(time.Minute), dated(plan)
+		p.move(1, p.graph, &revision.EntitySwap{Changed: []revision.Identity{p.graph.Nodes[2].Identity}, GateRelays: []string{"in"}})
+		p.deliver(amounts(0, 1, 2)...)
+		p.restart(2 * time.Minute)
+		p.deliver(amounts(0, 2, 4)...)
+		p.progress.Stall(watermark.Disconnected, true)
+		time.Sleep(2 * time.Minute)
+		p.progress.Stall(watermark.Disconnected, false)
+		p.deliver(amounts(0, 3, 8)...)
+		time.Sleep(40 * time.Second)
+		require.ElementsMatch(t, []string{sumText("a", 1), sumText("a", 3), sumText("a", 7), sumText("a", 15)}, p.published())
+		p.save()
+		p.crash()
+		time.Sleep(19 * time.Second)
+		require.Equal(t, 1, p.inspect().Retained)
+		time.Sleep(10 * time.Second)
+		require.Zero(t, p.inspect().Retained, "the silence before the crash counts")
+	})
+}
+
+func TestASlowFlushDelaysNoOtherSink(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := dated(runningSum(0))
+		slow := *r.Nodes[1].Plan.(*revision.Emitter)
+		slow.Flush = revision.Flush{Interval: int64(5 * time.Minute), MaxBytes: 1 << 20}
+		r.Nodes = append(r.Nodes, revision.Node{Identity: revision.Identity{Kind: revision.NodeKindEmitter, Name: "slow"}, Branch: r.Nodes[1].Branch, Plan: &slow})
+		p := startProcess(t, r, nil)
+		for offset := range int64(5) {
+			p.deliver(amounts(0, offset, 1)...)
+			time.Sleep(time.Second)
+			require.Len(t, p.published(), int(offset)+1)
+		}
+	})
 }

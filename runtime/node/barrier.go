@@ -108,8 +108,8 @@ func (b *barrier) queued(t *Task) {
 		if mark := t.progress.Watermark(); !idle || latest == watermark.None || latest >= b.Floor {
 			b.Mark = min(b.Mark, mark)
 		}
-	case len(t.inputs) == 0:
-		b.Mark = min(b.Mark, t.env.Clock.Now()) // a generator
+	case len(t.inputs) == 0 || t.redates():
+		b.Mark = min(b.Mark, t.env.Clock.Now()) // a generator, or a total
 	}
 	until := t.worked + t.backlog()
 	b.fences = append(b.fences, func() bool { return t.worked >= until || t.backlog() == 0 })
@@ -137,7 +137,7 @@ func (b *barrier) retained(t *Task) {
 		return // a cycle through other cluster nodes has led back to the window
 	}
 	began := time.Now()
-	if b.Aligned && t.states != nil && !t.overtaken {
+	if b.Aligned && t.states != nil && !t.overtaken && !t.redates() {
 		b.Held = min(b.Held, t.states.parked.Earliest())
 	}
 	if c := t.writeAhead; c != nil && len(b.hops) > 1 {

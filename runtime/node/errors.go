@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
@@ -173,6 +174,10 @@ func (e *errorRoute) route(ctx context.Context, r *rows, failed []failedRow, par
 		selected[i], shares[i], references[i] = failed[i].row, failed[i].share, reference()
 	}
 	records := &rows{low: batch.Pick(r.low, selected), high: batch.Pick(r.high, selected), keys: r.keys.Take(selected), acks: ack.Shares(shares)}
+	if e.task.redates() {
+		records.low = slices.Repeat([]int64{r.frame.Now}, len(failed))
+		records.high = records.low
+	}
 	records.marks = batch.TakeMarks(r.marks, selected)
 	for i, mark := range records.marks {
 		if mark != watermark.Undated {

@@ -52,10 +52,15 @@ func WaitOf(plan revision.Plan) (longest time.Duration, onward bool) {
 	return longest, onward
 }
 
-// Expect tells an ingestor the longest WaitOf on the ways of its records.
+// ReadsOn reports whether a step goes on while its rows wait for a clock, as an ingestor and a window with EMIT EACH do.
+func (t *Task) ReadsOn() bool { return t.progress != nil || t.results.Free != nil }
+
+// Expect tells such a step the longest WaitOf on the ways of its rows.
 func (t *Task) Expect(wait time.Duration) {
 	if n, is := t.work.(*ingestor); is {
 		n.window.Expect(wait)
+	} else {
+		t.results.Expect(wait)
 	}
 }
 

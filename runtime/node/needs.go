@@ -1,6 +1,9 @@
 package node
 
-import "nervix/generated/revision"
+import (
+	"nervix/generated/revision"
+	"nervix/runtime/node/window"
+)
 
 // Needs is what a kind of processor asks of the nodes upstream.
 type Needs uint32
@@ -37,7 +40,7 @@ func (needsOf) VisitWindowProcessor(plan *revision.WindowProcessor) Needs {
 	if plan.UntilEnd {
 		return needs
 	}
-	if plan.Width.Duration > 0 {
+	if window.Span(plan) > 0 {
 		needs |= needsProgress
 	}
 	if plan.Alignment != nil {

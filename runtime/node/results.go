@@ -60,11 +60,14 @@ func (t *Task) attempt(r *outbox.Result) *batch.Batch {
 	// A first publication revives no branch: it would evict another one for rows that may need none.
 	stale := r.Route == nil || r.Route.(*output).task != t || r.Left != nil && slices.ContainsFunc(r.Rows.Keys.Table, t.lapsed)
 	if r.Owed() == 0 || stale && !t.reroute(r) {
+		if w, is := transformOf[*windowProcessor](t); is && r.Owed() > 0 {
+			w.windows.ChangeAll(t.clock.Now()) // its groups count as emitted
+		}
 		t.discarded(r.Owed(), ack.ErrStopped)
 		c.outbox.Remove(r)
 		return nil
 	}
-	return c.outbox.Attempt(r, c.settled)
+	return c.outbox.Attempt(r, &t.results, c.settled)
 }
 
 // lapsed reports whether a branch has ended, or lives by its pins alone. Other cluster nodes know no pins: they would end

@@ -32,7 +32,7 @@ type Task struct {
 	identity, unit revision.Identity
 	part           partition.Part
 	work           operation
-	notices        *connector.Notices // nil without a source or sink
+	notices        *connector.Notices // nil without a source, a sink or EMIT EACH
 	// source, timed and stateful are the other roles of the operation; nil where it has none.
 	source   source
 	timed    timed
@@ -73,6 +73,8 @@ type Task struct {
 	staging, persisting, taking bool
 	persistBytes                int64 // bytes of the results of that change
 	postponed                   []postponed
+	// results knows the stored results that are on their way, if the task expects them to wait for a clock.
+	results ack.Window
 
 	// progress is that of the source of an ingestor; nil elsewhere.
 	progress *watermark.Source

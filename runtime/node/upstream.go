@@ -93,7 +93,11 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task) *upstream {
 	found, leading := &upstream{undated: true, redated: t.redated}, map[*Task][]*relay.Relay{}
 	var visit func(at *Task)
 	visit = func(at *Task) {
-		for _, in := range at.inputs {
+		inputs := at.inputs
+		if at != t && at.redates() {
+			inputs = nil
+		}
+		for _, in := range inputs {
 			way := in.relay
 			if o, is := at.work.(*Outlet); is && o.produced != nil {
 				way = o.produced

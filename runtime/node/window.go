@@ -42,8 +42,10 @@ type windowProcessor struct {
 	lateRows  prometheus.Counter
 	// concluded tells that the end of the input has closed the windows that waited for it.
 	concluded bool
-	// emitted is the offset in the outbox behind the last emission of changes.
-	emitted int64
+	// emitted is the offset in the outbox behind the last emission of changes. One that has to wait is tried again at nextTry.
+	emitted, nextTry int64
+	// step is the digest of the plan with its routes.
+	step int64
 }
 
 func (w *windowProcessor) process(ctx context.Context, r *rows) {
@@ -52,9 +54,7 @@ func (w *windowProcessor) process(ctx context.Context, r *rows) {
 		return
 	}
 	from := w.task.upstream.Load()
-	if w.plan.Width.Duration > 0 {
-		w.readClock(r.frame.Now, from)
-	}
+	w.readClock(r.frame.Now, from)
 	late := w.windows.Late
 	refused, beyond := w.windows.Add(window.Rows{
 		Arguments: result.Columns, Selection: r.frame.Selection, Count: r.count(), Branches: r.keys, Times: r.low, Marks: r.marks, Pin: w.task.taking,

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/zeebo/xxh3"
+
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
@@ -20,7 +22,12 @@ func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) 
 	}
 	w := &windowProcessor{
 		task: b.task, plan: plan, arguments: b.values(&plan.Arguments, b.inputSide(), program.OperationWindow),
-		windows: window.NewSet(plan, origin), nextProbe: math.MinInt64, earliestProbe: math.MinInt64,
+		windows: window.NewSet(plan, origin), nextProbe: math.MinInt64, earliestProbe: math.MinInt64, nextTry: math.MinInt64,
+		step: int64(xxh3.Hash(b.planned.PlanIdentity)),
+	}
+	if plan.Emit != nil {
+		budget := b.env.Budget
+		b.task.notices, b.task.results.Free = newNotices(b.env, b.task.identity), func() int64 { return min(budget.Free(), mostUntaken) }
 	}
 	b.task.needs = needsOf{}.VisitWindowProcessor(plan)
 	if plan.Width.Duration > 0 {
@@ -52,7 +59,11 @@ func (w *windowProcessor) sameAs(next transform) bool {
 	return same && bytes.Equal(w.plan.StateFingerprint, other.plan.StateFingerprint)
 }
 
-func (w *windowProcessor) adopt(next transform) { w.keySchema = next.(*windowProcessor).keySchema }
+func (w *windowProcessor) adopt(next transform) {
+	other := next.(*windowProcessor)
+	w.keySchema, w.step = other.keySchema, other.step
+	w.task.locked(func() { w.windows.EmitFor(w.step, w.task.clock.Now()) })
+}
 
 // stoppedWindows is the state of a window processor that does not run.
 type stoppedWindows struct{ windows *window.Set }

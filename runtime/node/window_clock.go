@@ -8,6 +8,7 @@ import (
 
 	"nervix/generated/message"
 	"nervix/runtime/clock"
+	"nervix/runtime/node/window"
 	"nervix/runtime/watermark"
 )
 
@@ -26,6 +27,9 @@ type runningTime struct {
 
 // readClock brings the running time up to the domain time now. Stalls that overlap count twice, which only delays.
 func (w *windowProcessor) readClock(now int64, from *upstream) {
+	if window.Span(w.plan) == 0 {
+		return
+	}
 	r := &w.running
 	if r.from != nil && now > r.at {
 		passed := now - r.at
@@ -90,14 +94,14 @@ func (w *windowProcessor) start() {
 	w.running.most, w.lastRows = w.task.domainTime(4*RemoteInterval), w.task.clock.Now()
 	w.readClock(w.lastRows, w.task.upstream.Load())
 	w.emitted = w.task.writeAhead.outbox.End()
+	w.windows.EmitFor(w.step, w.lastRows)
 }
 
 // closingDeadline returns the next time at which a window may close, or a group expire.
 func (w *windowProcessor) closingDeadline() (int64, bool) {
 	due, pending := w.windows.Deadline()
 	switch {
-	case w.endless():
-		return due, pending
+	case w.endless(): // it sends no barrier
 	case w.plan.UntilEnd:
 		return 0, false
 	case w.overdue():
@@ -109,7 +113,7 @@ func (w *windowProcessor) closingDeadline() (int64, bool) {
 		return w.nextProbe, true
 	}
 	// The running time is read a few times in each window, so that a crash forgets little of it.
-	wait := min(clock.Sub(due, w.windows.Running), max(w.plan.Width.Duration/16, w.task.domainTime(time.Second)))
+	wait := min(clock.Sub(due, w.windows.Running), max(window.Span(w.plan)/16, w.task.domainTime(time.Second)))
 	if w.running.slow && wait > 0 {
 		wait = max(wait, w.task.domainTime(shortestProbe))
 	}

@@ -2,10 +2,14 @@ package node
 
 import (
 	"context"
+	"math"
 	"slices"
+	"time"
 
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
 	"nervix/runtime/node/window"
+	"nervix/runtime/relay"
 )
 
 // With EMIT EACH, every result is stored. Its version is then on disk before anybody sees it, and the outbox knows when the
@@ -23,21 +27,55 @@ func Redates(plan revision.Plan) bool {
 	return is && window.Endless(windows)
 }
 
+// redates is Redates for a task. To the windows behind it, it is a source of domain time, like a generator.
+func (t *Task) redates() bool {
+	w, is := transformOf[*windowProcessor](t)
+	return is && w.endless()
+}
+
+const (
+	// mostUntaken bounds the results that wait for a flush or a commit, as ack.Window weighs them.
+	mostUntaken = 256 << 20
+	// longDelay is the wall time after which a delayed emission is told of, and longestTry the most between two tries.
+	longDelay, longestTry = time.Minute, time.Second
+
+	delaySubject = "emission"
+	delayWarning = "its totals are more than a minute late, because the earlier ones are not taken yet; " +
+		"look behind its routes and error routes for a sink that is down or slow, or for rows that wait for state"
+)
+
 // mayEmit reports whether the consumers have taken the last emission of changes. The caller holds the lock. A replay empties
 // its graph after each step, so only rows that wait for ever could be left there.
+//
+// Where a flush or a commit lies ahead, the window goes on as a source does. It is then enough that no queue has a batch left.
 func (w *windowProcessor) mayEmit() bool {
-	return w.task.env.Replayed || w.task.writeAhead.outbox.Taken(w.emitted)
+	t := w.task
+	if t.env.Replayed || t.writeAhead.outbox.Taken(w.emitted) {
+		return true
+	}
+	if !t.results.Grows() || !t.writeAhead.outbox.Published() {
+		return false
+	}
+	for out := range t.buffered() {
+		if slices.ContainsFunc(out.target.Partitions(), (*relay.Relay).Lags) {
+			return false
+		}
+	}
+	return true
 }
 
 // orEmission returns the earlier of a deadline and that of the changes. Consumers wake the task when they take a result.
 func (w *windowProcessor) orEmission(at int64, pending bool) (int64, bool) {
 	due, changed := w.windows.NextEmission()
-	if changed && (!pending || due < at) {
+	if changed && due < w.nextTry {
 		w.task.locked(func() {
-			if w.mayEmit() {
-				at, pending = due, true
+			if !w.mayEmit() {
+				due = w.nextTry
 			}
 		})
+	}
+	if changed && (!pending || due < at) {
+		return due, true
 	}
 	return at, pending
 }
@@ -48,16 +86,38 @@ func (w *windowProcessor) tick(ctx context.Context, now int64) bool {
 	if w.plan.Emit == nil {
 		return w.closeDue(ctx, now)
 	}
-	if w.endless() {
-		w.windows.Expire(now)
-	} else if at, pending := w.closingDeadline(); pending && at <= now && w.closeDue(ctx, now) {
+	w.expire(now)
+	if at, pending := w.closingDeadline(); !w.endless() && pending && at <= now && w.closeDue(ctx, now) {
 		return true
 	}
-	due, changed := w.windows.NextEmission()
-	if changed && due <= now && w.mayEmit() {
+	switch due, changed := w.windows.NextEmission(); {
+	case !changed || due > now:
+		w.task.notices.Warn(delaySubject, "") // the window that waited may have closed
+	case w.mayEmit():
 		w.emitChanges(ctx, now)
+	default:
+		w.delay(now, clock.Sub(now, due))
 	}
 	return false
+}
+
+func (w *windowProcessor) expire(now int64) {
+	if w.endless() {
+		w.readClock(now, w.task.upstream.Load())
+		w.windows.Expire()
+	}
+}
+
+// delay puts off an emission that is late by some time.
+func (w *windowProcessor) delay(now, late int64) {
+	t := w.task
+	if !t.results.Grows() {
+		t.results.Hurry()
+	}
+	if late >= t.domainTime(longDelay) {
+		t.notices.Warn(delaySubject, delayWarning)
+	}
+	w.nextTry = clock.Add(now, min(max(late/4, t.domainTime(shortestProbe)), t.domainTime(longestTry)))
 }
 
 // flush does not wait for the consumers: a drain that sets the rows of a broken sink aside would never end.
@@ -65,9 +125,7 @@ func (w *windowProcessor) flush(ctx context.Context) {
 	if _, changed := w.windows.NextEmission(); changed {
 		w.task.changeState(ctx, func() {
 			now := w.task.clock.Now()
-			if w.endless() {
-				w.windows.Expire(now)
-			}
+			w.expire(now)
 			w.emitChanges(ctx, now)
 		})
 	}
@@ -84,5 +142,6 @@ func (w *windowProcessor) emitChanges(ctx context.Context, now int64) {
 			w.emit(ctx, now, nil, plain)
 		}
 	})
-	w.emitted = w.task.writeAhead.outbox.End()
+	w.emitted, w.nextTry = w.task.writeAhead.outbox.End(), math.MinInt64
+	w.task.notices.Warn(delaySubject, "")
 }

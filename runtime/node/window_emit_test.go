@@ -5,12 +5,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/batch"
 	"nervix/runtime/partition"
 	"nervix/runtime/store/nodestate"
 )
@@ -45,8 +47,8 @@ func TestAnEmissionWaitsUntilTheLastOneWasTaken(t *testing.T) {
 		d.at(at)
 	}
 	require.Empty(t, d.published(2))
-	_, pending := d.task.deadline()
-	require.False(t, pending, "the consumer wakes the task")
+	next, _ := d.task.deadline()
+	require.Greater(t, next, int64(shortestProbe), "the consumer wakes the task")
 	first.Acks.Resolve(nil)
 	d.at(500)
 	second := d.inboxes[2].Take()
@@ -61,6 +63,74 @@ func TestAnEmissionWaitsUntilTheLastOneWasTaken(t *testing.T) {
 	require.Zero(t, left)
 	gone, _ := d.env.Branches[0].Expire(1 << 61)
 	require.Empty(t, gone)
+}
+
+func TestAnEmissionWaitsForNoCommit(t *testing.T) {
+	plan, _ := totals(revision.AggregateSum, revision.AggregateRows)
+	d, free, second := drive(t, plan), int64(1<<20), int64(time.Second)
+	d.task.results.Free = func() int64 { return free }
+	d.task.Expect(time.Hour)
+	add := func() {
+		d.feed(0, order{"a", 1})
+		d.at(d.clock.now + second)
+	}
+	var staged []*batch.Batch
+	commit := ack.Lingering{Wake: func() {}}
+	stage := func(want string) {
+		b := d.inboxes[2].Take()
+		require.True(t, strings.HasPrefix(rowsText(b), want), rowsText(b))
+		commit.Add(b.Acks)
+		staged = append(staged, b)
+	}
+	add()
+	stage("1 1 ")
+	add()
+	add()
+	add()
+	require.Equal(t, 1, d.inboxes[2].Len(), "no queue grows")
+	stage("2 2 ")
+	d.at(d.clock.now + second)
+	stage("4 4 ")
+	require.False(t, commit.Hurried())
+
+	free = 1
+	add()
+	require.Zero(t, d.inboxes[2].Len())
+	require.True(t, commit.Hurried())
+	require.Empty(t, d.task.Notices())
+	d.at(d.clock.now + 61*second)
+	require.Equal(t, delayWarning, d.task.Notices()[0].Text)
+	for _, b := range staged {
+		b.Acks.Resolve(nil)
+	}
+	d.at(d.clock.now)
+	stage("5 5 ")
+	require.Empty(t, d.task.Notices())
+}
+
+func TestGroupsAreEmittedAgainWhenAResultIsDiscarded(t *testing.T) {
+	plan, _ := totals(revision.AggregateSum, revision.AggregateRows)
+	d := drive(t, plan)
+	d.feed(0, order{"a", 1})
+	d.at(11)
+	d.inboxes[2].Take().Acks.Resolve(ack.ErrStopped)
+	state := d.task.TakeState()
+	d.task = d.prepare(plan)
+	d.task.outputs[0].name = "another 0"
+	require.Zero(t, state.PassTo(d.task))
+	d.at(20)
+	require.Equal(t, []string{"1 1 20"}, d.published(2))
+}
+
+func TestAHotChangeEmitsAllGroups(t *testing.T) {
+	plan, _ := totals(revision.AggregateSum, revision.AggregateRows)
+	d := drive(t, plan)
+	d.feed(0, order{"a", 1})
+	d.at(11)
+	require.Len(t, d.published(2), 1)
+	require.True(t, d.task.Adopt(d.prepare(plan)))
+	d.at(20)
+	require.Equal(t, []string{"1 1 20"}, d.published(2))
 }
 
 func TestARankingIsEmittedAsAWhole(t *testing.T) {
@@ -84,6 +154,7 @@ func TestGroupsExpireWithoutAResultAndFreeTheirBranch(t *testing.T) {
 	plan, window := totals(revision.AggregateSum, revision.AggregateRows)
 	window.Emit.TTL = 100
 	d := drive(t, plan)
+	d.task.work.start()
 	d.feed(0, order{"a", 1})
 	d.at(100)
 	require.Equal(t, []string{"1 1 100"}, d.published(2))

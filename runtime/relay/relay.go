@@ -136,6 +136,15 @@ func (r *Relay) Queued() int {
 	return queued
 }
 
+// Lags reports whether a batch is left in a queue that publishers would wait for, also in that towards the owner.
+func (r *Relay) Lags() bool {
+	if owner := r.owner.Load(); owner != nil {
+		inbox, is := (*owner).(*Inbox)
+		return is && inbox.Len() > 0
+	}
+	return slices.ContainsFunc(*r.consumers.Load(), func(c *Consumer) bool { return !c.Dropping && c.Inbox.Len() > 0 })
+}
+
 // Subscribed is the number of batches in the fullest queue of a subscription that publishers wait for.
 func (r *Relay) Subscribed() (batches int) {
 	for _, consumer := range *r.consumers.Load() {

@@ -62,7 +62,7 @@ func (d *Derivation) Qualify(e model.Expression) {
 // Assign gives a field a value. A field that was given, as by INHERIT, keeps its place; replaced is what it was.
 func (d *Derivation) Assign(name string, value typing.Expression) (replaced *typing.Field) {
 	field := typing.Field{Name: name, Facts: value.Facts()}
-	field.Nullable = field.Nullable || typing.MayBeEmpty(value)
+	field.Nullable = field.Nullable || typing.MayBeEmpty(value, d.updating)
 	switch index, known := d.built.Shape.Find(name); {
 	case !known:
 		d.built.Add(field)

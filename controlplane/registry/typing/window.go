@@ -112,23 +112,31 @@ func Grouped(column Expression) *Aggregate {
 
 // MayBeEmpty reports whether an expression is null in a window where the argument of an aggregate is null in every row.
 // The types do not say so: such an aggregate may be assigned to a required field, and then only that window fails.
-func MayBeEmpty(e Expression) bool {
+//
+// With updating it also counts a group of EMIT EACH that has had no row since a change added the aggregate. Its sums are 0.
+func MayBeEmpty(e Expression, updating bool) bool {
+	empty := func(part Expression) bool { return MayBeEmpty(part, updating) }
 	switch e := e.(type) {
 	case *Aggregate:
-		never := []revision.Aggregate{revision.AggregateCount, revision.AggregateCountDistinct, revision.AggregateApproxCountDistinct, revision.AggregateCountIf, revision.AggregateGrouped}
-		return !slices.Contains(never, e.Function) && !e.Facts().Nullable && slices.ContainsFunc(Children(e), func(part Expression) bool { return part.Facts().Nullable })
+		optional := slices.ContainsFunc(Children(e), func(part Expression) bool { return part.Facts().Nullable })
+		return !slices.Contains(neverEmpty, e.Function) && !e.Facts().Nullable && (optional || updating && e.Function != revision.AggregateSum)
 	case *Percentile:
-		return e.Argument.Facts().Nullable
+		return updating || e.Argument.Facts().Nullable
 	case *Call:
 		nulls := make([]bool, len(e.Arguments))
 		for i, argument := range e.Arguments {
-			nulls[i] = argument.Facts().Nullable || MayBeEmpty(argument)
+			nulls[i] = argument.Facts().Nullable || empty(argument)
 		}
 		return !e.Facts().Nullable && e.Function.Null.MayBeNull(nulls)
 	case *Choose:
-		return e.Otherwise != nil && MayBeEmpty(e.Otherwise) || slices.ContainsFunc(e.Arms, func(arm Arm) bool { return MayBeEmpty(arm.Then) })
+		return e.Otherwise != nil && empty(e.Otherwise) || slices.ContainsFunc(e.Arms, func(arm Arm) bool { return empty(arm.Then) })
 	}
-	return slices.ContainsFunc(Children(e), MayBeEmpty)
+	return slices.ContainsFunc(Children(e), empty)
+}
+
+var neverEmpty = []revision.Aggregate{
+	revision.AggregateRows, revision.AggregateCount, revision.AggregateCountDistinct, revision.AggregateApproxCountDistinct, revision.AggregateCountIf,
+	revision.AggregateGrouped, revision.AggregateWindowStart, revision.AggregateWindowEnd, revision.AggregateWindowVersion, revision.AggregateWindowClosed,
 }
 
 var aggregateKinds = map[function.ID]revision.Aggregate{

@@ -260,8 +260,8 @@ func (o *Outbox) Next(durable uint64, mayRepeat bool) (next Staged, found bool) 
 	return next, true
 }
 
-// Attempt returns the rows of a result that are not taken yet, with new shares. settled is called when those are.
-func (o *Outbox) Attempt(r *Result, settled func()) *batch.Batch {
+// Attempt returns the rows of a result that are not taken yet, with new shares, which a window learns of. settled is called when they are.
+func (o *Outbox) Attempt(r *Result, window *ack.Window, settled func()) *batch.Batch {
 	rows, left, log := new(*r.Rows), r.Left, o.logOf(r)
 	if left != nil {
 		rows = rows.Take(left)
@@ -272,9 +272,13 @@ func (o *Outbox) Attempt(r *Result, settled func()) *batch.Batch {
 		o.settle(r)
 		settled()
 	})
+	window.Add(r.attempt, int(r.bytes))
 	rows.Acks = ack.Records(r.attempt)
 	return rows
 }
+
+// Published reports whether no result waits for a publication, as far as Next has learnt.
+func (o *Outbox) Published() bool { return len(o.staged)+len(o.again)+len(o.round) == 0 }
 
 // UntilAgain returns the time until failed results are published again.
 func (o *Outbox) UntilAgain() (wait time.Duration, pending bool) {

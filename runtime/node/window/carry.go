@@ -52,7 +52,7 @@ func (w *Set) resume(origins []int, now int64) {
 		for _, p := range state.panes {
 			l := p.ledger
 			for i := range l.marks {
-				l.marks[i].touched = min(l.marks[i].touched, now) // the clock may have been set back
+				l.marks[i].touched = min(l.marks[i].touched, w.Running) // without a TTL, that is not saved
 			}
 			w.account(l, -1)
 			w.rebuild(l, origins)

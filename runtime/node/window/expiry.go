@@ -50,8 +50,10 @@ func (w *Set) armExpiry(state *window) {
 	}
 }
 
-// Expire forgets the groups of WIDTH ALL that have had no row for their TTL.
-func (w *Set) Expire(now int64) {
+// Expire forgets the groups of WIDTH ALL that have had no row for their TTL. It counts Running, because the rows of an
+// outage are still to come.
+func (w *Set) Expire() {
+	now := w.Running
 	for state := w.due.Expired(now); state != nil; state = w.due.Expired(now) {
 		w.due.Disarm(state)
 		l := state.panes[0].ledger

@@ -27,7 +27,7 @@ type closing struct {
 }
 
 // errNoValue is the cause for a group that lacks a value which cannot be null.
-var errNoValue = &failure.InvalidArgument{Operation: "window", Reason: "a change has added an aggregate or made a field required, and the group has no value for it"}
+var errNoValue = &failure.InvalidArgument{Operation: "window", Reason: "a change has made a field required, and the group has no value for it"}
 
 // finishPane emits a window that is one pane.
 func (w *Set) finishPane(c closing, p *pane) {

@@ -33,7 +33,7 @@ type ledger struct {
 type mark struct {
 	// round is that of its last change; 0 for a group that was forgotten.
 	round int64
-	// touched is the domain time of that change, and batch the number of its batch.
+	// touched is the running time of that change, and batch the number of its batch.
 	touched, batch int64
 	bytes          int64
 	entries        int32
@@ -91,7 +91,7 @@ func (w *Set) enter(l *ledger, from, to int, now int64) {
 		if m.batch == w.batches {
 			continue
 		}
-		if m.batch, m.touched = w.batches, now; m.round != w.round {
+		if m.batch, m.touched = w.batches, w.Running; m.round != w.round {
 			m.round, l.changed = w.round, append(l.changed, group)
 		}
 		l.noteUnsaved(group)
@@ -232,6 +232,34 @@ func (w *Set) EmitChanges(now int64, plain, whole bool, most int, take func(whol
 		w.arm(l.state)
 	}
 	w.changed = timers.Heap[*ledger]{}
+}
+
+// ChangeAll makes every group of EMIT EACH due for an emission.
+func (w *Set) ChangeAll(now int64) {
+	if w.plan.Emit == nil {
+		return
+	}
+	for _, state := range w.windows {
+		for _, p := range state.panes {
+			if l := p.ledger; len(l.changed) < p.dropped {
+				w.toSave(l)
+				w.changed.Arm(l, now)
+				l.changed = l.living()
+				for _, group := range l.changed {
+					l.marks[group].round = w.round
+					l.noteUnsaved(group)
+				}
+			}
+		}
+	}
+}
+
+// EmitFor tells the digest of the step with its routes. What was emitted for another one may lack a route or a column.
+func (w *Set) EmitFor(step, now int64) {
+	if w.step != step {
+		w.step, w.saved.version = step, true
+		w.ChangeAll(now)
+	}
 }
 
 func (w *Set) nextVersion(now int64) {

@@ -46,7 +46,7 @@ const (
 var (
 	groupsHead   = nodestate.IntegerSchema("incarnation", windowColumn, "group", "round", "touched", "low", "high").Fields()
 	contentHead  = nodestate.IntegerSchema("incarnation", windowColumn, "group", "accumulator").Fields()
-	savedVersion = nodestate.IntegerSchema("version", "round")
+	savedVersion = nodestate.IntegerSchema("version", "round", "step")
 	savedValues  = arrow.NewSchema(slices.Concat(contentHead, []arrow.Field{
 		{Name: "number", Type: arrow.PrimitiveTypes.Uint64}, {Name: "text", Type: arrow.BinaryTypes.String},
 	}), nil)

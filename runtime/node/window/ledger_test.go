@@ -290,16 +290,18 @@ func TestGroupsExpireAsInAPlainLoop(t *testing.T) {
 		plan := totalsOf(i64, revision.AggregateRows, revision.AggregateCountDistinct, revision.AggregateApproxCountDistinct)
 		plan.Emit.TTL = 1 + random.Int64N(20)
 		k, groups, keys := keep(t, plan), map[int64]*group{}, 1+random.Int64N(12)
+		var running int64
 		for range 150 {
-			k.now += random.Int64N(3) * random.Int64N(5)
-			maps.DeleteFunc(groups, func(_ int64, g *group) bool { return !g.changed && g.touched+plan.Emit.TTL <= k.now })
+			running += random.Int64N(3) * random.Int64N(5)
+			k.now, k.Running = k.now+random.Int64N(100), running
+			maps.DeleteFunc(groups, func(_ int64, g *group) bool { return !g.changed && g.touched+plan.Emit.TTL <= running })
 			switch action := random.IntN(8); {
 			case action < 5:
 				key, value := random.Int64N(keys), random.Int64N(5)
 				if k.add(numbers(key), numbers(value)); groups[key] == nil {
 					groups[key] = &group{}
 				}
-				*groups[key] = group{append(groups[key].values, value), k.now, true}
+				*groups[key] = group{append(groups[key].values, value), running, true}
 			case action < 7:
 				var want [][]any
 				whole := random.IntN(2) == 0 && slices.ContainsFunc(slices.Collect(maps.Values(groups)), func(g *group) bool { return g.changed })
@@ -309,7 +311,7 @@ func TestGroupsExpireAsInAPlainLoop(t *testing.T) {
 					}
 					g.changed = false
 				}
-				k.Expire(k.now)
+				k.Expire()
 				rows, _ := k.Size()
 				require.Len(t, groups, rows)
 				require.ElementsMatch(t, want, k.emit(whole))
@@ -321,7 +323,8 @@ func TestGroupsExpireAsInAPlainLoop(t *testing.T) {
 			}
 		}
 		k.emit(false)
-		k.Expire(future)
+		k.Running = future
+		k.Expire()
 		rows, bytes := k.Size()
 		require.Equal(t, []int64{0, 0, 0}, []int64{int64(rows), bytes, int64(k.entries)})
 	})
@@ -347,6 +350,41 @@ func TestAggregatesGoOnAfterAChange(t *testing.T) {
 		require.Len(t, results[0], 7)
 		require.Equal(t, errNoValue, results[1][7], "no null enters a required field")
 	}
+}
+
+func TestAllGroupsAreEmittedOnceForAnotherStep(t *testing.T) {
+	k := keep(t, totalsOf(i64, revision.AggregateSum))
+	k.EmitFor(1, 0)
+	k.add(numbers[int64](1, 2), numbers[int64](10, 20))
+	require.Len(t, k.emit(false), 2)
+	restart := func(step int64) {
+		k.write(false)
+		k.succeed(k.plan, statename.Carry{}, true)
+		k.EmitFor(step, 0)
+	}
+	restart(1)
+	require.Empty(t, k.emit(false))
+	restart(2)
+	restart(2)
+	require.Equal(t, "[[1 10] [2 20]]", fmt.Sprint(k.emit(false)))
+	restart(2)
+	require.Empty(t, k.emit(false))
+}
+
+func TestAClockThatIsBehindOpensNoTotalAgain(t *testing.T) {
+	plan := totalsOf(i64, revision.AggregateSum)
+	plan.Width.Duration, plan.Step.Duration, plan.Alignment = 100, 100, &revision.Alignment{}
+	k := keep(t, plan)
+	k.add(numbers[int64](1), numbers[int64](10))
+	k.Closed = 100
+	k.CloseDue(100, 1)
+	require.Equal(t, "[[1 10]]", fmt.Sprint(k.take()))
+	k.write(false)
+	k.now = 99
+	k.succeed(plan, statename.Carry{}, true)
+	refused, _ := k.Add(Rows{Arguments: []arrow.Array{numbers[int64](1), numbers[int64](1)}, Count: 1, Times: []int64{98}}, k.now)
+	require.Equal(t, []Failed{{0, -1, ErrLate}}, refused)
+	require.Empty(t, k.emit(false))
 }
 
 func TestCollectionsAreChosenAndSaved(t *testing.T) {

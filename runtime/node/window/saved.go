@@ -164,8 +164,8 @@ func (w *Set) Capture(whole bool) nodestate.Changes {
 		branch.Cite(&changes, cited)
 	}
 	silence := w.Running - saved.running
-	aged := w.rows > 0 && silence > 0 && (saved.stopped || silence >= w.plan.Width.Duration/16)
-	if w.plan.Width.Duration > 0 && (whole || aged || len(saved.fresh) > 0 || w.Late != saved.late) {
+	aged := w.rows > 0 && silence > 0 && (saved.stopped || silence >= Span(w.plan)/16)
+	if Span(w.plan) > 0 && (whole || aged || len(saved.fresh) > 0 || w.Late != saved.late) {
 		changes.AddIntegers(clockTable, savedClock, []int64{w.Running, w.Closed, w.Latest, w.arrived, int64(w.origin), w.Late})
 		saved.running, saved.late = w.Running, w.Late
 	}
@@ -177,7 +177,7 @@ func (w *Set) Capture(whole bool) nodestate.Changes {
 		changes.AddIntegers(sourcesTable, savedSources, cells)
 	}
 	if w.stored != nil && (whole || saved.version) {
-		changes.AddIntegers(versionTable, savedVersion, []int64{w.version, w.round})
+		changes.AddIntegers(versionTable, savedVersion, []int64{w.version, w.round, w.step})
 	}
 	w.whole.tracks = w.whole.lasting
 	saved.checkpointed, saved.sources, saved.version, saved.fresh, saved.gone = true, false, false, nil, nil
@@ -354,7 +354,7 @@ func (r *Restoring) Add(from nodestate.Section) {
 		case sketchesTable:
 			r.addSketches(table.Table)
 		case versionTable:
-			r.set.version, r.set.round = cell(0)[0], cell(1)[0]
+			r.set.version, r.set.round, r.set.step = cell(0)[0], cell(1)[0], cell(2)[0]
 		case sourcesTable:
 			for row, name := range cell(0) {
 				r.set.sources[name] = cell(1)[row]

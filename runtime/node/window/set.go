@@ -57,7 +57,7 @@ type Set struct {
 
 // State is what a set passes to its successor.
 type State struct {
-	// Running is the domain time during which rows could have come. Only that is silence which closes a window.
+	// Running is the domain time during which rows could have come. Only that is silence which closes a window or ends a group.
 	Running int64
 	// Closed is the time up to which windows are over: event time for ALIGNED ones, and otherwise Running. It never goes back.
 	Closed int64
@@ -79,6 +79,8 @@ type State struct {
 	// version is that of the last emission, and batches counts the calls of Add.
 	round, version, batches int64
 	entries                 int // of all ledgers
+	// step is that of EmitFor.
+	step int64
 }
 
 // Emissions are finished windows, with a row for each of their groups.
@@ -181,7 +183,7 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 	w.pin = r.Pin
 	w.batches++
 	if w.endless {
-		w.Expire(now)
+		w.Expire()
 	}
 	switch {
 	case r.Count == 0:
@@ -481,8 +483,9 @@ func (w *Set) TakeOver(from *Set, carry statename.Carry, now int64) {
 	if w.plan.Emit != nil {
 		w.resume(carry.Aggregates, now)
 	}
-	// START AT reads the past again on purpose, and a watermark is never later than domain time.
-	reopens := w.origin != origin || from.plan.Alignment != nil && w.Closed > now
+	// START AT reads the past again on purpose, and a watermark is never later than domain time. But with EMIT EACH a clock
+	// that is behind opens nothing: one late row would begin a total anew, and replace the final one.
+	reopens := w.origin != origin || from.plan.Alignment != nil && w.Closed > now && w.plan.Emit == nil
 	if reopens {
 		w.origin, w.Closed, w.Latest = origin, watermark.None, watermark.None
 		clear(w.sources)

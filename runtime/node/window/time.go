@@ -13,6 +13,14 @@ import (
 // A window with a duration covers [start, start + width). Invariant: no retained row lies at or after that
 // end, and the start never moves back while the window has rows, unless the domain clock does.
 
+// Span returns the width of the windows of a plan, or the TTL of its groups. Without either it is 0, and Running stands still.
+func Span(plan *revision.WindowProcessor) int64 {
+	if Endless(plan) {
+		return plan.Emit.TTL
+	}
+	return plan.Width.Duration
+}
+
 // over reports whether a time lies at or after the end of the open window.
 func (w *window) over(width revision.WindowBound, at int64) bool {
 	return width.Duration > 0 && len(w.times) > 0 && clock.Sub(at, w.start) >= width.Duration
@@ -71,7 +79,7 @@ func (w *window) leaving(step revision.WindowBound, full bool) int {
 	return count
 }
 
-// Deadline returns the time, of the kind of Closed, at which the next window ends, or else the domain time for Expire.
+// Deadline returns the time, of the kind of Closed, at which the next window ends or a group expires.
 func (w *Set) Deadline() (int64, bool) { return w.due.Next() }
 
 // DueAt reports whether a window ends at or before such a time.
