@@ -139,10 +139,13 @@
       run: ^TestNodeTestsOfONNX$
 - target: duckdb
   tier: full
-  when: [tools/test/duckdb]
+  when: [tools/test/duckdb, runtime/node/window, tools/bench/peers/nexmark]
   lane: computing
+  debian: [postgresql]
   tests:
     - packages: [./tools/test/duckdb]
+    - packages: [./tools/bench/peers]
+      run: ^TestAServerKeepsNexmarkCurrent$
 - target: mysql
   tier: full
   when: [runtime/connector/mysql]

@@ -40,7 +40,8 @@
 // # Nexmark
 //
 // The rows nexmark/q00 and so on (nexmark.go) give the same files of events to nervix-cli run and to DuckDB. The command
-// fails unless both give the same rows, so -alone leaves them out.
+// fails unless both give the same rows, so -alone leaves them out. make duckdb also runs the queries 15 to 17 on a server,
+// with EMIT EACH (nexmark_test.go).
 //
 // # Into Parquet
 //

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"flag"
+	"math"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -39,6 +40,9 @@ var columns = []column{
 	{"b", "BOOL", "BOOLEAN", false, oneOf(true, false)},
 	{"s", "STRING", "VARCHAR", false, oneOf("", "tea", "Teapot", "a,b,,c", "50%", "a_b", "Größe", "日本語", "order-17", "a b/c+d", "12", "-7", "1.5", "nan", "inf")},
 	{"p", "STRING", "VARCHAR", false, oneOf("", "%", "t%", "%A%", "___", `%\%`, `a\_b`, "GRÖ%", "%,%,%", "_本_", "tea", ",")},
+	// u and w are skewed: a few values of u are in most rows, and w has a long tail.
+	{"u", "I64", "BIGINT", false, func(r *rand.Rand, _ int) any { return rand.NewZipf(r, 1.05, 1, 1e9).Uint64() }},
+	{"w", "F64", "DOUBLE", false, func(r *rand.Rand, _ int) any { return math.Exp(2 * r.ExpFloat64()) }},
 	// t lies anywhere in some decades, or within hours of the end of a month, a year or summer time.
 	{"t", "DATETIME", "TIMESTAMPTZ", false, func(r *rand.Rand, _ int) any {
 		near := []int64{1774746000, 1792890000, 1767225600, 1709251200, 1772323200, r.Int64N(2e9)}[r.IntN(6)]
@@ -51,20 +55,30 @@ func oneOf[T any](values ...T) func(*rand.Rand, int) any {
 	return func(r *rand.Rand, _ int) any { return values[r.IntN(len(values))] }
 }
 
-// drawTable writes a table as JSON lines, and returns the path.
-func drawTable(t *testing.T) string {
-	r := rand.New(rand.NewPCG(*seed, 0))
-	var lines bytes.Buffer
-	for i := range tableRows {
+// table is a file of JSON lines.
+type table struct {
+	path    string
+	columns []column
+	lines   [][]byte
+}
+
+// drawTable skips the test without DuckDB.
+func drawTable(t *testing.T, columns []column, rows int) table {
+	if os.Getenv("DUCKDB") == "" {
+		t.Skip("make duckdb installs DuckDB and compares with it")
+	}
+	r, tb := rand.New(rand.NewPCG(*seed, 0)), table{path: filepath.Join(t.TempDir(), "table.jsonl"), columns: columns}
+	for i := range rows {
 		row := map[string]any{}
 		for _, c := range columns {
 			if row[c.name] = c.draw(r, i); !c.required && r.IntN(6) == 0 {
 				row[c.name] = nil
 			}
 		}
-		require.NoError(t, json.NewEncoder(&lines).Encode(row))
+		line, err := json.Marshal(row)
+		require.NoError(t, err)
+		tb.lines = append(tb.lines, line)
 	}
-	path := filepath.Join(t.TempDir(), "table.jsonl")
-	require.NoError(t, os.WriteFile(path, lines.Bytes(), 0o600))
-	return path
+	require.NoError(t, os.WriteFile(tb.path, append(bytes.Join(tb.lines, []byte("\n")), '\n'), 0o600))
+	return tb
 }

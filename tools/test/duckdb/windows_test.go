@@ -30,7 +30,15 @@ var aggregates = [][3]string{
 	{"vs", "var_samp(n)", ""},
 	{"dp", "stddev_pop(m)", ""},
 	{"ds", "stddev_samp(y)", ""},
+	{"together", "covar_samp(x, n)", ""},
+	{"related", "corr(y, m)", "nullif(corr(y, m), 'NaN')"},
+	{roughCount, "approx_count_distinct(u)", "count(DISTINCT u)"},
+	{roughPercentile + "50", "approx_percentile(w, 50)", "median(w)"},
+	{roughPercentile + "99", "approx_percentile(w, 99)", "quantile_cont(w, 0.99)"},
 }
+
+// These names mark the approximate aggregates, for which DuckDB gives the exact values.
+const roughCount, roughPercentile = "rough_count", "rough_p"
 
 // exact are those that read the rows of each window.
 var exact = [][3]string{

@@ -1,0 +1,122 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/tools/harness/effort"
+	"nervix/tools/harness/launch"
+)
+
+// current keeps the highest version of each group of the queries 15 to 17.
+type current struct {
+	mu     sync.Mutex
+	groups map[string]version
+}
+
+type version struct {
+	Channel       string
+	Auction, Bids int
+	Version       int64
+	line          []byte
+}
+
+func (c *current) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	body, err := io.ReadAll(r.Body)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for line := range bytes.Lines(body) {
+		var v version
+		if err != nil || json.Unmarshal(line, &v) != nil {
+			w.WriteHeader(http.StatusBadRequest)
+			return
+		}
+		if key := fmt.Sprint(v.Channel, v.Auction); v.Version > c.groups[key].Version {
+			v.line = bytes.Replace(bytes.TrimSpace(line), fmt.Appendf(nil, `"version":%d,`, v.Version), nil, 1)
+			c.groups[key] = v
+		}
+	}
+}
+
+func (c *current) read() (lines []byte, bids int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, v := range c.groups {
+		lines, bids = append(append(lines, v.line...), '\n'), bids+v.Bids
+	}
+	return lines, bids
+}
+
+// TestAServerKeepsNexmarkCurrent posts the bids in parts. The day never ends, and after each part the results count every bid so far.
+func TestAServerKeepsNexmarkCurrent(t *testing.T) {
+	duckdb := os.Getenv("DUCKDB")
+	if duckdb == "" {
+		t.Skip("make duckdb installs DuckDB and compares with it")
+	}
+	b := &bench{dir: t.TempDir()}
+	cli, err := launch.Program("nervix-cli", b.dir)
+	require.NoError(t, err)
+	program, err := launch.Program("nervix-server", b.dir)
+	require.NoError(t, err)
+	writeEvents(b.dir, 50_000)
+	bids, err := os.ReadFile(filepath.Join(b.dir, "bid.jsonl"))
+	require.NoError(t, err)
+	for _, name := range []string{"q15", "q16", "q17"} {
+		t.Run(name, func(t *testing.T) {
+			ctx, cancel := context.WithTimeout(t.Context(), effort.Patience)
+			defer cancel()
+			run := func(program string, arguments ...string) {
+				command := exec.CommandContext(ctx, program, arguments...)
+				command.Dir = b.dir
+				output, err := command.CombinedOutput()
+				require.NoError(t, err, "%s", output)
+			}
+			results := &current{groups: map[string]version{}}
+			sink := httptest.NewServer(results)
+			defer sink.Close()
+			server, err := launch.Start(ctx, program, t.TempDir())
+			require.NoError(t, err)
+			defer func() { require.NoError(t, server.Stop()) }()
+
+			b.writeQuery("nexmark/" + name)
+			daily, err := os.ReadFile(filepath.Join(b.dir, "query.nspl"))
+			require.NoError(t, err)
+			graph := strings.NewReplacer("INTO result SET", "EMIT EACH 10ms INTO result SET version = window_version(),", "NO_ACK SEQUENTIAL", "ACK PARALLEL MAX 10000").Replace(string(daily)) +
+				"CREATE CLIENT sink TYPE HTTP CONFIG {'endpoint' = '" + sink.URL + "'};" +
+				"CREATE EMITTER out FROM result TO HTTP sink PATH '/' ENCODE JSON BATCH MAX MESSAGES 1000 MAX SIZE 1MiB; START;"
+			require.NoError(t, os.WriteFile(filepath.Join(b.dir, "query.nspl"), []byte(graph), 0o600))
+			run(cli, "--address", server.Session, "apply", "--yes", "query.nspl")
+
+			var got []byte
+			sent, counted := 0, 0
+			for part := range slices.Chunk(slices.Collect(bytes.Lines(bids)), 5000) {
+				answer, err := http.Post("http://"+server.HTTP+"/bid", "application/x-ndjson", bytes.NewReader(bytes.Join(part, nil)))
+				require.NoError(t, err)
+				require.NoError(t, answer.Body.Close())
+				require.Equal(t, http.StatusOK, answer.StatusCode)
+				for sent += len(part); counted < sent && ctx.Err() == nil; time.Sleep(4 * poll) {
+					got, counted = results.read()
+				}
+				require.Equal(t, sent, counted)
+			}
+			require.NoError(t, os.WriteFile(filepath.Join(b.dir, "got.json"), got, 0o600))
+			run(duckdb, "-no-init", "-bail", "-f", "query.sql")
+			require.Equal(t, sortedRows(filepath.Join(b.dir, "want.json")), sortedRows(filepath.Join(b.dir, "got.json")))
+		})
+	}
+}
