@@ -2,7 +2,8 @@
 // a concrete branch needs, whether what a branch held goes with it, whether more than a sink takes
 // stays within the memory budget, whether a log's offsets tell the truth whatever happens meanwhile, and
 // whether a graph runs with the smallest and the largest numbers that can be written. With the real programs it shows
-// that a large state is split within the memory limit, and that a node with many partitions stops soon.
+// that a large state is split within the memory limit, that a node with many partitions stops soon, and that totals do not
+// grow with their rows.
 //
 // The tests run small in the whole suite. LIMIT_BRANCHES and LIMIT_OVERLOAD set the number of branches
 // and the time of the overload, LIMIT_SEEDS and LIMIT_CHAOS how often and how long consumers are disturbed:
