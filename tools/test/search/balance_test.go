@@ -69,6 +69,8 @@ func (l *ledger) reachPaths() {
 			case !arrived:
 			case n.waits:
 				l.reach("wait for state")
+			case n.totals:
+				l.reach("EMIT EACH")
 			case n.feed == nil:
 				l.reach(n.kind)
 			case n.feed.system == overHTTP && len(n.feed.ingestors) > 1:

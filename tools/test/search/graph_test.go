@@ -87,6 +87,7 @@ type node struct {
 	feed        *feed
 	detached    bool
 	waits       bool // for the state of its branch
+	totals      bool // a window with EMIT EACH, in which each row is a group
 	// fixed is the clause whose change would purge state or offsets.
 	fixed string
 	paths []path // that end with the node
@@ -185,6 +186,9 @@ func (g *graph) addProcessor() {
 	case window:
 		bound := fmt.Sprintf("%d MESSAGES %dms DURATION", pick(g.dice, 2, 3), pick(g.dice, 20, 300, 1500, 1500)) // some outlast a drain
 		n.fixed = "WIDTH " + bound + " STEP " + bound
+		if n.totals = g.oneIn(3); n.totals {
+			n.fixed = fmt.Sprintf("WIDTH ALL GROUP BY low EMIT EACH %dms%s", pick(g.dice, 20, 300, 1500), pick(g.dice, "", " TTL 100ms"))
+		}
 	}
 	for range pick(g.dice, 1, 1, 1, 2) {
 		g.open = append(g.open, g.output(n, branched))

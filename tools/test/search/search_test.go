@@ -12,7 +12,7 @@ var goals = []string{
 	"GENERATOR", "EMITTER", "wait for state", "shared endpoint", "DYNAMIC", "ENTITY_PAUSE", "DOMAIN_PAUSE",
 	"mixed transaction", "hot change with a broken sink", "pause timed out", "pause during decoding", "stop", "new process",
 	"drain timed out", "sink fails", "sink refuses", "sink hangs", "offsets not saved", "clock set back",
-	"clock set forward", "branch ended", "group held", "record given up",
+	"clock set forward", "branch ended", "group held", "record given up", "EMIT EACH",
 }
 
 func TestSearch(t *testing.T) {
