@@ -135,7 +135,7 @@ func openSink(r *row, d *dataset, s *setting) *sink {
 	case byArrow:
 		return &sink{} // exchange fills it, once the server runs
 	case byHTTP:
-		return receive(d)
+		return receive(d, r.each)
 	case byParquet:
 		return watchFolder(s.out, d)
 	case byPostgres:

@@ -13,11 +13,12 @@ import (
 // receiverAddress is the web server of the rows whose results leave as requests.
 const receiverAddress = "127.0.0.1:14196"
 
-// receive counts the lines of requests. It keeps them and checks them at the end, so that no product waits for a check.
-func receive(d *dataset) *sink {
+// receive counts the lines of requests. Unless each judges them, it keeps them and checks them at the end, so that no
+// product waits for a check.
+func receive(d *dataset, each func(*sink, []byte)) *sink {
 	listener, err := net.Listen("tcp", receiverAddress)
 	check(err)
-	s := &sink{}
+	s := &sink{totals: map[string]total{}}
 	var mu sync.Mutex
 	var bodies [][]byte
 	server := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -27,8 +28,12 @@ func receive(d *dataset) *sink {
 		}
 		mu.Lock()
 		defer mu.Unlock()
-		bodies = append(bodies, body)
-		s.count.Add(int64(bytes.Count(body, []byte{'\n'})) + 1)
+		if each != nil {
+			s.take(append(body, '\n'), each)
+		} else {
+			bodies = append(bodies, body)
+			s.count.Add(int64(bytes.Count(body, []byte{'\n'})) + 1)
+		}
 		w.WriteHeader(http.StatusNoContent)
 	})}
 	go func() { _ = server.Serve(listener) }() // it ends with Close

@@ -106,6 +106,10 @@ var rows = []row{
 		name: "arrow-bulk", work: "the same from a producer to a consumer", in: byArrow, out: byArrow, perPost: 10000,
 		records: 3_000_000, expect: kept, graph: "arrow.nspl", beside: "http-bulk",
 	},
+	{
+		name: "totals", work: "count and sum of 1,000 tenants, saved before each answer and emitted each second", in: byHTTP, out: byHTTP, perPost: 1000,
+		records: 5_000_000, expect: every, each: addTotal, graph: "totals.nspl", beside: "http-large",
+	},
 }
 
 func kept(f *facts) int   { return f.kept }

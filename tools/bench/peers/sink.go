@@ -28,6 +28,8 @@ type sink struct {
 	count atomic.Int64 // results; for windows, the records that they cover
 	sum   float64      // of the sums of windows; read after stop
 	stop  func()
+	// totals has the latest version of each tenant.
+	totals map[string]total
 }
 
 // follow counts the lines of a file while it is written. each judges a line; nil counts lines and
@@ -104,6 +106,22 @@ func addWindow(s *sink, line []byte) {
 	}
 	s.sum += w.S
 	s.count.Add(w.C)
+}
+
+type total struct {
+	Tenant     string
+	C, Version int64
+	S          float64
+}
+
+// addTotal counts the records that a version has more than the one before.
+func addTotal(s *sink, line []byte) {
+	var now total
+	check(json.Unmarshal(line, &now))
+	if before := s.totals[now.Tenant]; now.Version > before.Version {
+		s.totals[now.Tenant], s.sum = now, s.sum+now.S-before.S
+		s.count.Add(now.C - before.C)
+	}
 }
 
 // countLine counts a line of any content.
