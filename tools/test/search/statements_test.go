@@ -132,8 +132,9 @@ func (g *graph) route(n *node, to *relay) string {
 	case correlator:
 		body = copyOf("left")
 	case window:
-		body = "SET tenant = FIRST(input.tenant), entry = 0 - MIN(input.low), " + when(!n.totals, "low = MIN(input.low), ") +
-			"high = MAX(input.low), total = SUM(input.low), members = COUNT(input.low), closed = now()"
+		body = "SET tenant = FIRST(input.tenant), entry = 0 - MIN(input.low), high = MAX(input.low), total = SUM(input.low), members = COUNT(input.low), " +
+			when(!n.totals, "low = MIN(input.low), closed = now()") +
+			when(n.totals, "closed = MAX(input.closed)") // a change emits every group again
 	}
 	return fmt.Sprintf("TO %s %s%s ON MESSAGE ERROR %s", to.name, body, when(n.kind != window, " "+g.flush()), onError)
 }
