@@ -41,11 +41,14 @@ type total struct {
 }
 
 func calendar(name, unit, zone string, branched bool, groups ...string) total {
-	// Noon is on the same date in every zone, whatever happens to the midnights.
-	noon := fmt.Sprintf("date_trunc('%s', ts::DATE) + INTERVAL 12 HOUR", unit)
+	// A date begins with its first instant. Of a midnight that comes twice, DuckDB would take the second.
+	begin := func(date string) string {
+		return strings.ReplaceAll("if((?::TIMESTAMPTZ - INTERVAL 1 HOUR)::DATE = ?, ?::TIMESTAMPTZ - INTERVAL 1 HOUR, ?::TIMESTAMPTZ)", "?", "("+date+")::DATE")
+	}
+	first := fmt.Sprintf("date_trunc('%s', ts::DATE)", unit)
 	return total{
 		name: name, width: fmt.Sprintf("%s IN '%s' LATENESS 4h", unit, zone), branched: branched, groups: groups, zone: zone,
-		since: fmt.Sprintf("date_trunc('day', (%s)::TIMESTAMPTZ)", noon), until: fmt.Sprintf("date_trunc('day', (%s + INTERVAL 1 %s)::TIMESTAMPTZ)", noon, unit),
+		since: begin(first), until: begin(first + " + INTERVAL 1 " + unit),
 	}
 }
 
@@ -58,8 +61,8 @@ var totals = []total{
 		name: "aligned", width: "100h ALIGNED LATENESS 4h", branched: true, groups: []string{"b"},
 		since: "time_bucket(INTERVAL 100 HOUR, ts, TIMESTAMPTZ '1970-01-01')", until: "since + INTERVAL 100 HOUR",
 	},
-	// Santiago skips a midnight, and Lord Howe moves its clocks by half an hour.
-	calendar("santiago", "DAY", "America/Santiago", false),
+	// Havana skips a midnight and repeats another, and Lord Howe moves its clocks by half an hour.
+	calendar("havana", "DAY", "America/Havana", false),
 	calendar("lord_howe", "DAY", "Australia/Lord_Howe", false, "b"),
 	calendar("new_york", "WEEK", "America/New_York", true, "b"),
 	calendar("london", "MONTH", "Europe/London", false, "k", "b"),
