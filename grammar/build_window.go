@@ -1,6 +1,8 @@
 package grammar
 
 import (
+	"fmt"
+	"math"
 	"strings"
 
 	"github.com/antlr4-go/antlr/v4"
@@ -96,6 +98,13 @@ func (b *builder) windowBound(path string, tree nspl.IWindowBoundsContext) model
 		bound.Messages = value
 	}
 	if span := tree.DurationBound(); span != nil {
+		if unit := b.tokenText(span.Duration().GetStop()); path == "width" && b.compact(span.Duration()) == "1"+unit {
+			if _, is := model.ParseCalendarUnit(unit); is {
+				b.invalid("duration", span.Duration(), fmt.Errorf("write WIDTH %s to follow the calendar, or 1 %s for a fixed span", unit, strings.ToLower(unit)))
+				bound.Duration = &model.Duration{Nanoseconds: math.MaxInt64} // so that no STEP is a second mistake
+				return bound
+			}
+		}
 		duration := b.duration(join(path, "duration"), span.Duration())
 		bound.Duration = &duration
 	}

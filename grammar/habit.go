@@ -80,6 +80,9 @@ func (r *reader) habit(tokens []antlr.Token, expected []follow.Item) string {
 	if before.GetTokenType() == nspl.NsplLexerQUOTED && found.GetTokenType() == nspl.NsplLexerQUOTED && before.GetStop()+1 == found.GetStart() {
 		return `a string in the other quotes or between $$, such as "it's" or $$it's$$ (a quote is never doubled)`
 	}
+	if words[r.mistake] == "IN" && slices.Contains(words[max(0, r.mistake-4):r.mistake], "WIDTH") && expects(expected, nspl.NsplLexerEMIT) {
+		return "WIDTH DAY, WEEK, MONTH or YEAR without a number, directly followed by IN"
+	}
 	return fieldHabit(words[r.mistake:], expected)
 }
 
@@ -114,9 +117,7 @@ func existence(words []string, mistake int) string {
 
 // fieldHabit finds a type or a constraint of SQL.
 func fieldHabit(words []string, expected []follow.Item) string {
-	may := func(token int) bool {
-		return slices.ContainsFunc(expected, func(item follow.Item) bool { return item.Slot == nil && item.Token == token })
-	}
+	may := func(token int) bool { return expects(expected, token) }
 	switch {
 	case may(nspl.NsplLexerOPTIONAL) && begins(words, "NOT", "NULL"):
 		return "the type alone, which is never null without OPTIONAL"
@@ -131,6 +132,10 @@ func fieldHabit(words []string, expected []follow.Item) string {
 		}
 	}
 	return ""
+}
+
+func expects(expected []follow.Item, token int) bool {
+	return slices.ContainsFunc(expected, func(item follow.Item) bool { return item.Slot == nil && item.Token == token })
 }
 
 func begins(words []string, first ...string) bool {

@@ -87,7 +87,7 @@ func (r *resolver) calendar(m *model.WindowProcessor) {
 	}
 	if zone := m.Calendar.Zone; zone != nil {
 		if _, known := instant.LoadZone(*zone); !known {
-			r.report.Add("calendar.zone", &failure.OutOfRange{Subject: "IN", Requirement: "takes " + typing.ZoneRequirement})
+			r.report.Add("calendar.zone", &failure.OutOfRange{Subject: "the time zone", Requirement: "is unknown; write " + typing.ZoneRequirement})
 		}
 	}
 }

@@ -55,8 +55,11 @@ func patternRule(compile func(string) (*instant.Pattern, error)) constantRule {
 const ZoneRequirement = "the IANA name of a time zone in quotes, such as 'Europe/Berlin'"
 
 func zoneRule(text string) (string, string) {
-	if _, known := instant.LoadZone(text); !known {
+	if text == "" {
 		return "", ZoneRequirement
+	}
+	if _, known := instant.LoadZone(text); !known {
+		return "", ZoneRequirement + ": this zone is unknown"
 	}
 	return text, ""
 }
