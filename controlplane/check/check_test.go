@@ -98,6 +98,43 @@ func TestWarningsOfStepsThatTakeVersionsForRows(t *testing.T) {
 	}
 }
 
+func TestWarningsOfKeysThatLoseResults(t *testing.T) {
+	const day, all, top = "WIDTH DAY GROUP BY k", "WIDTH ALL GROUP BY k", " ORDER BY n DESC LIMIT 10 RANK AS place"
+	const same, stays = "the table keeps only one of them (add ", "drops out of the first 10"
+	for _, c := range []struct{ window, route, values, key, want string }{
+		{day, "", "", "'day'", same + "k to the key"},
+		{day, ", text = format_time(day, '%F')", "", "'text'", same},
+		{day, top, "", "'day'", same + "the field of RANK AS"},
+		{all, top, "", "'k'", stays},
+		{day, top, "", "'day', 'k'", stays},
+		{day, "", "VALUES {'k' = input.day, 'version' = input.version}", "'k'", same},
+
+		{day, "", "", "'day', 'k'", "valid"},
+		{day, ", id = upper(input.k)", "", "'id'", "valid"},
+		{day, ", id = max(k)", "", "'id'", "valid"},
+		{day, ", id = uuid_v4()", "", "'id'", "valid"},
+		{day, "", "VALUES {'day' = lower(input.k), 'version' = input.version}", "'day'", "valid"},
+		{day + ", label", "", "", "'day', 'k'", "valid"},
+		{"WHERE k = 'a' " + day, "", "", "'day'", "valid"},
+		{day, " WHERE k = 'a'", "", "'day'", "valid"},
+		{day, " ORDER BY n LIMIT 1", "", "'day'", "valid"},
+		{all, top, "", "'place'", "valid"},
+		{all, ", stamp = version" + top, "", "'k', 'stamp'", "valid"},
+		{all, " ORDER BY n RANK AS place", "", "'k'", "valid"},
+		{"WIDTH DAY", "", "", "'day'", "valid"},
+
+		{day, ", p = approx_percentile(input.n, 0.95)", "", "'k'", `"0.95" out_of_range: approx_percentile counts from 0 to 100, so 0.95 gives almost the smallest value; did you mean 95?`},
+		{day, ", p = approx_percentile(input.n, 99.9), q = approx_percentile(input.n, 0.0)", "", "'k'", "valid"},
+	} {
+		text := "CREATE CLIENT db TYPE POSTGRES CONFIG {'addr' = 'postgres://h/d'}; CREATE RELAY rows (k STRING, label STRING, n I64);" +
+			"CREATE WINDOW PROCESSOR w FROM rows " + c.window + " EMIT EACH 1s INTO totals SET day = window_start(), n = sum(n), version = window_version()" + c.route +
+			"; CREATE EMITTER e FROM totals TO POSTGRES db INSERT TO TABLE t " + c.values + " ON CONFLICT (" + c.key + ") DO UPDATE IF NEWER 'version';"
+		checker := check.New(check.Options{})
+		require.Equal(t, "valid\n", describe(text, checker.Script(text, unwatched)), text)
+		require.Contains(t, describe(text, checker.Warnings()), c.want, text)
+	}
+}
+
 // describe returns a line per mistake: the statement, the text at fault, the code, the message.
 func describe(text string, findings []check.Finding) string {
 	var out strings.Builder

@@ -16,8 +16,11 @@ import (
 // versions are the rows of one route of a window with EMIT EACH, as a later step gets them. Fields are followed by their
 // names alone, which is enough for a warning.
 type versions struct {
-	window *model.WindowProcessor
-	set    []model.Assignment
+	window  *model.WindowProcessor
+	set     []model.Assignment
+	ranking *model.Ranking
+	// direct tells that no step lies between, which could give the fields other values.
+	direct bool
 	// tested are the fields that conditions on the way read.
 	tested []string
 }
@@ -38,6 +41,14 @@ func versionWarnings(graph *registry.Graph, m model.Model) []error {
 		}
 	}
 	return nil
+}
+
+// UpdatingBefore names the windows with EMIT EACH whose results reach a step.
+func UpdatingBefore(graph *registry.Graph, m model.Model) (windows []model.Key) {
+	for _, v := range versionsBefore(graph, m, nil, map[model.Key]bool{}) {
+		windows = append(windows, v.window.ModelKey())
+	}
+	return windows
 }
 
 // judgeOf returns nil for a step to which versions do no harm.
@@ -65,18 +76,21 @@ func judgeOf(m model.Model) func(*versions) *failure.ChangingResults {
 	case *model.Emitter:
 		switch sink := m.Sink.(type) {
 		case *model.PostgresSink:
-			return judgeTable(sink.Conflict)
+			return judgeTable(sink.Conflict, sink.Values)
 		case *model.MySQLSink:
-			return judgeTable(sink.Conflict)
+			return judgeTable(sink.Conflict, sink.Values)
 		case *model.MongoDBSink:
-			return judgeTable(sink.Conflict)
+			return judgeTable(sink.Conflict, sink.Values)
 		}
 	}
 	return nil
 }
 
-func judgeTable(conflict *model.Conflict) func(*versions) *failure.ChangingResults {
+func judgeTable(conflict *model.Conflict, values []model.ColumnValue) func(*versions) *failure.ChangingResults {
 	return func(v *versions) *failure.ChangingResults {
+		if warning := v.keyWarning(conflict, values); warning != nil {
+			return warning
+		}
 		warning := &failure.ChangingResults{
 			Advice: "SET version = window_version() in the window, and write ON CONFLICT … DO UPDATE IF NEWER 'version'", Place: failure.AtPath("sink.conflict"),
 		}
@@ -119,11 +133,14 @@ func versionsBefore(graph *registry.Graph, m model.Model, tested []string, seen 
 			case *model.WindowProcessor:
 				for i := range writer.Routes {
 					if own := &writer.Routes[i]; writer.Emit != nil && route == fmt.Sprintf("routes[%d]", i) {
-						found = append(found, versions{writer, own.Set, slices.Concat(tested, fieldsIn(own.Where))})
+						found = append(found, versions{writer, own.Set, own.Ranking, true, slices.Concat(tested, fieldsIn(own.Where))})
 					}
 				}
 			case *model.Junction, *model.Reingestor, *model.Deduplicator, *model.Reorderer, *model.Inferencer:
-				found = append(found, versionsBefore(graph, writer, slices.Concat(tested, conditions(writer, route)), seen)...)
+				for _, v := range versionsBefore(graph, writer, slices.Concat(tested, conditions(writer, route)), seen) {
+					v.direct = false
+					found = append(found, v)
+				}
 			}
 		}
 	}

@@ -3,6 +3,7 @@ package check
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"nervix/controlplane/check/casts"
 	"nervix/controlplane/registry"
@@ -59,7 +60,7 @@ func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 		}
 	}
 	if window, is := m.(*model.WindowProcessor); is {
-		all = append(all, emptyAggregates(graph, window)...)
+		all = slices.Concat(all, emptyAggregates(graph, window), fractions(window))
 		if width := window.Width.Duration; width != nil && window.Alignment != nil && quantity.IsCalendar(width.Text) {
 			all = append(all, &failure.FixedMonth{Width: width.Text, Place: failure.AtPath("width.duration")})
 		}
