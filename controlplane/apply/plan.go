@@ -21,6 +21,8 @@ import (
 type Plan struct {
 	// Difference is what people and programs are shown.
 	Difference document.Difference
+	// Restarts tell more of the difference to people.
+	Restarts []Restart
 	// Warnings have their places in the text of the file.
 	Warnings []failure.Projection
 
@@ -36,6 +38,12 @@ type Plan struct {
 	makers map[model.Key]*grammar.Parsed
 	// emptied counts the last of the discards, which only the START causes.
 	emptied int
+}
+
+// Restart is a window with EMIT EACH that keeps its groups, with the aggregates that start anew and those that they replace.
+type Restart struct {
+	Key         document.Key
+	Added, Lost []string
 }
 
 // NewPlan compares. It fails with the mistakes of the models, failure.UnknownDomain or failure.NotApplicable.

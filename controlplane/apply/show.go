@@ -7,6 +7,7 @@ import (
 
 	"github.com/pmezard/go-difflib/difflib"
 
+	"nervix/controlplane/check"
 	"nervix/controlplane/inspect/diagram"
 	"nervix/controlplane/planner"
 	"nervix/controlplane/quiesce"
@@ -40,13 +41,36 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
 		} else if carry.Replaces {
 			d.Replaced = append(d.Replaced, diagram.Key(key))
 		}
-		at := slices.IndexFunc(d.Changes, func(c document.Change) bool { return diagram.Key(key) == document.Key{Kind: c.Kind, Name: c.Name} })
-		switch {
+		if carry.Added != nil {
+			p.Restarts = append(p.Restarts, Restart{diagram.Key(key), carry.Added, carry.Lost})
+		}
+		switch at := p.changeAt(key); {
 		case at < 0:
 		case carry.AddsNulls():
 			d.Changes[at].Note = "open windows keep their rows, in which a new argument is null"
-		case carry.AddsAggregates:
+		case carry.Added != nil:
 			d.Changes[at].Note = "its groups stay, and a new aggregate counts only the rows from now on; " + transaction.QuietGroups
+		}
+	}
+	if p.Present.running {
+		p.assessEmitters(target)
+	}
+}
+
+// changeAt finds a model among the changes; -1 if it stays.
+func (p *Plan) changeAt(key model.Key) int {
+	return slices.IndexFunc(p.Difference.Changes, func(c document.Change) bool { return diagram.Key(key) == document.Key{Kind: c.Kind, Name: c.Name} })
+}
+
+// assessEmitters notes those that are new or changed behind totals which go on, and so emit only what changes.
+func (p *Plan) assessEmitters(target *registry.Graph) {
+	for _, m := range target.Models() {
+		if m.ModelKey().Kind != model.KindEmitter {
+			continue
+		}
+		at := p.changeAt(m.ModelKey())
+		if at >= 0 && slices.ContainsFunc(check.UpdatingBefore(target, m), func(window model.Key) bool { return p.changeAt(window) < 0 }) {
+			p.Difference.Changes[at].Note = "it gets a total only when that changes; STOP and START RESUME emit all groups again"
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package apply
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -55,5 +56,37 @@ func TestANarrowerBranchSaysThatKeysLoseTheirState(t *testing.T) {
 	}
 	for limits, loses := range map[string]bool{"TTL 2s": true, "TTL 1h MAX INSTANCES 5 EVICT LRU": true, "TTL 2h": false} {
 		require.Equal(t, loses, changeOf(key, branch("TTL 1h"), branch(limits)).Note != "", limits)
+	}
+}
+
+func TestWhichAggregatesStartAnew(t *testing.T) {
+	totals := func(kind, set string) *registry.Graph {
+		return registrytest.Graph(t, "CREATE RELAY rows (k STRING, y I64, x "+kind+");"+
+			"CREATE WINDOW PROCESSOR w FROM rows WIDTH ALL GROUP BY k EMIT EACH 1s INTO totals SET "+set+";")
+	}
+	const histogram = "a = percentile_linear_histogram(x, %d, %d, 0, 10, '0s')"
+	for _, c := range []struct{ was, before, is, after, want string }{
+		{"I32", "a = sum(x), b = arg_max(k, x), c = count_distinct(x)", "I64", "a = sum(x), b = arg_max(k, x), c = count_distinct(x)", ""},
+		{"I32", "a = sum(x)", "I32", "a = sum(x AS I64)", ""},
+		{"I32", "a = sum(x AS I64)", "I64", "a = sum(x)", ""},
+		{"F32", "a = sum(x), b = count_distinct(x)", "F64", "a = sum(x), b = count_distinct(x)", "[count_distinct(x)] for [count_distinct(x)]"},
+		{"I64", "a = max(x)", "I32", "a = max(x)", "[max(x)] for [max(x)]"},
+		{"U32", "a = sum(x)", "I64", "a = sum(x)", "[sum(x)] for [sum(x)]"},
+		{"I64", "a = sum(x)", "I64", "a = sum(x AS I8)", "[sum(x …)] for [sum(x)]"},
+		{"I64", "a = sum(x)", "I64", "a = sum(y)", "[sum(y)] for [sum(x)]"},
+		{"I64", "a = approx_percentile(x, 95)", "I64", "a = approx_percentile(x, 99), b = approx_percentile(x, 50)", ""},
+		{"I64", "a = approx_percentile(x, 95)", "I64", "a = approx_percentile(x, 99), b = approx_percentile(y, 95)", "[approx_percentile(y)] for []"},
+		{"I64", "a = sum(x), b = stddev(x), c = corr(x, y)", "I64", "a = avg(x), b = var_pop(x), c = covar_samp(x, y)", ""},
+		{"I64", "a = sum(x), b = avg(x)", "I64", "a = sum(x), b = stddev(x)", "[stddev(x)] for []"},
+		{"I64", fmt.Sprintf(histogram, 50, 10), "I64", fmt.Sprintf(histogram, 90, 10), ""},
+		{"I64", fmt.Sprintf(histogram, 50, 10), "I64", fmt.Sprintf(histogram, 50, 20), "[percentile_linear_histogram(x)] for [percentile_linear_histogram(x)]"},
+	} {
+		p, target, found := &Plan{Present: &Domain{graph: totals(c.was, c.before)}}, totals(c.is, c.after), ""
+		p.assess(target, quiesce.Classify(p.Present.graph, target, true))
+		for _, each := range p.Restarts {
+			found += fmt.Sprint(each.Added, " for ", each.Lost)
+		}
+		require.Empty(t, p.Difference.Discards, c)
+		require.Equal(t, c.want, found, c)
 	}
 }

@@ -35,7 +35,7 @@ func (r *Inspection) CountDiscards(retained func(model.Key) int) {
 			}
 			carry, continues := planner.Continues(change.Base, change.Candidate, key)
 			ends, nulls = ends || !continues || quiesce.EndsOffsets(before, after), nulls || carry.AddsNulls() || carry.Replaces
-			adds = adds || carry.AddsAggregates
+			adds = adds || carry.Added != nil
 		}
 		if ends {
 			r.Ended = append(r.Ended, key)

@@ -43,6 +43,21 @@ func TestATotalOutlivesItsBranchAndItsProcess(t *testing.T) {
 	})
 }
 
+func TestAStartOfTheDomainEmitsAllGroupsOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := startProcess(t, dated(runningSum(0)), nil)
+		p.deliver(amounts(0, 0, 1, 2)...)
+		for _, starts := range []uint64{0, 1, 0} {
+			time.Sleep(time.Minute)
+			p.graph = p.graph.Clone()
+			p.graph.StartVersion += starts
+			p.restart(0)
+		}
+		time.Sleep(time.Minute)
+		require.Equal(t, []string{sumText("a", 3), sumText("a", 3)}, p.published())
+	})
+}
+
 func TestASinkThatIsDownGetsTwoVersions(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := dated(runningSum(0))

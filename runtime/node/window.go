@@ -44,7 +44,7 @@ type windowProcessor struct {
 	concluded bool
 	// emitted is the offset in the outbox behind the last emission of changes. One that has to wait is tried again at nextTry.
 	emitted, nextTry int64
-	// step is the digest of the plan with its routes.
+	// step is the digest of the plan with its routes, and of the START of the domain.
 	step int64
 }
 

@@ -23,7 +23,7 @@ func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) 
 	w := &windowProcessor{
 		task: b.task, plan: plan, arguments: b.values(&plan.Arguments, b.inputSide(), program.OperationWindow),
 		windows: window.NewSet(plan, origin), nextProbe: math.MinInt64, earliestProbe: math.MinInt64, nextTry: math.MinInt64,
-		step: int64(xxh3.Hash(b.planned.PlanIdentity)),
+		step: int64(xxh3.HashSeed(b.planned.PlanIdentity, b.env.Revision.StartVersion)),
 	}
 	if plan.Emit != nil {
 		budget := b.env.Budget

@@ -16,6 +16,7 @@ import (
 	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/apply"
 	"nervix/controlplane/client"
+	"nervix/generated/document"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
 )
@@ -114,11 +115,16 @@ func (r *applying) apply(ctx context.Context, session *applier.Session, file *ap
 	if err := session.Preview(ctx, plan); err != nil && (!r.dryRun || !errors.Is(err, failure.CodePermissionDenied)) {
 		return err
 	}
-	if err := r.printer.Difference(plan.Difference); err != nil {
+	if err := r.printer.Difference(plan); err != nil {
 		return err
 	}
 	if discards := plan.Difference.Discards; r.keepState && len(discards) > 0 {
 		return &failure.WouldDiscard{Steps: output.Discards(discards) + obstacle}
+	}
+	for _, each := range plan.Restarts {
+		if r.keepState && len(each.Lost) > 0 {
+			return &failure.WouldDiscard{Steps: each.Lost[0] + " in " + output.Names([]document.Key{each.Key})}
+		}
 	}
 	if replaced := plan.Difference.Replaced; r.keepState && len(replaced) > 0 {
 		return &failure.WouldDiscard{Steps: "a column or argument of " + output.Names(replaced)}

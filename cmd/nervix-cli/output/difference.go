@@ -1,16 +1,20 @@
 package output
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/jedib0t/go-pretty/v6/text"
 
+	"nervix/controlplane/apply"
 	"nervix/generated/document"
 )
 
 // Difference writes a difference. The error is that of the stream.
-func (p *Printer) Difference(d document.Difference) error {
+func (p *Printer) Difference(plan *apply.Plan) error {
+	d := plan.Difference
 	if p.options.Format == JSON {
 		return p.document(&p.out, struct {
 			Type string `json:"type"`
@@ -37,7 +41,7 @@ func (p *Printer) Difference(d document.Difference) error {
 		}
 	}
 	line("")
-	for _, each := range conclusion(d) {
+	for _, each := range conclusion(d, plan.Restarts) {
 		line(each)
 	}
 	return p.text(&p.out, shown.String())
@@ -46,7 +50,7 @@ func (p *Printer) Difference(d document.Difference) error {
 var signColors = map[byte]text.Colors{'+': {text.FgGreen}, '-': {text.FgRed}}
 
 // conclusion returns the lines that somebody must read before they agree.
-func conclusion(d document.Difference) []string {
+func conclusion(d document.Difference, restarts []apply.Restart) []string {
 	counts := map[document.Action]int{}
 	var dropped []document.Key
 	for _, change := range d.Changes {
@@ -66,12 +70,27 @@ func conclusion(d document.Difference) []string {
 	if d.Level == "DOMAIN_PAUSE" {
 		paused = "the whole domain"
 	}
+	var discarded, anew []string
+	if len(d.Discards) > 0 {
+		discarded = append(discarded, Discards(d.Discards))
+	}
+	nulled := slices.Clone(d.Replaced)
+	for _, each := range restarts {
+		in := " in " + Names([]document.Key{each.Key})
+		if anew = append(anew, strings.Join(each.Added, " and ")+in); len(each.Lost) > 0 {
+			discarded = append(discarded, strings.Join(each.Lost, " and ")+in)
+		}
+		nulled = slices.DeleteFunc(nulled, func(key document.Key) bool { return key == each.Key })
+	}
 	lines := []string{
 		fmt.Sprintf("domain '%s': %s", d.Domain, strings.Join(parts, ", ")),
-		"drops: " + Names(dropped), "pauses: " + paused, "discards the state of: " + Discards(d.Discards),
+		"drops: " + Names(dropped), "pauses: " + paused, "discards the state of: " + cmp.Or(strings.Join(discarded, ", "), "nothing"),
 	}
-	if len(d.Replaced) > 0 {
-		lines = append(lines, "replaces saved values by null in: "+Names(d.Replaced))
+	if len(anew) > 0 {
+		lines = append(lines, "starts anew: "+strings.Join(anew, ", "))
+	}
+	if len(nulled) > 0 {
+		lines = append(lines, "replaces saved values by null in: "+Names(nulled))
 	}
 	return lines
 }

@@ -34,6 +34,9 @@ func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression
 		// Every aggregate has an argument to walk through. This one is never computed.
 		arguments = []Expression{&Constant{facts: facts{Facts{Type: datatype.Type{Kind: datatype.KindI64}}}}}
 	}
+	if wide, narrow := wideSums[result.Kind]; narrow && called.ID == function.Sum && v.env.Updating {
+		result.Kind = wide
+	}
 	typed := &Aggregate{facts: facts{combine(called, result, arguments[:1])}, Function: kind, Argument: arguments[0]}
 	switch called.ID {
 	case function.PercentileLinearHistogram:
@@ -53,6 +56,13 @@ func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression
 		}
 	}
 	return typed
+}
+
+// wideSums are the types of sums with EMIT EACH, where an overflow would fail every later version of its group.
+var wideSums = map[datatype.Kind]datatype.Kind{
+	datatype.KindI8: datatype.KindI64, datatype.KindI16: datatype.KindI64, datatype.KindI32: datatype.KindI64,
+	datatype.KindU8: datatype.KindU64, datatype.KindU16: datatype.KindU64, datatype.KindU32: datatype.KindU64,
+	datatype.KindF32: datatype.KindF64,
 }
 
 // unbounded are the aggregates that need all rows, each with what to do without them.

@@ -79,7 +79,10 @@ func (s *summary) carry(group int, from *summary, other int, origins []int) {
 		slot, was := &s.slots[i], &from.slots[origin]
 		copy(record[slot.word:][:slot.words], before[was.word:])
 		if slot.method == tallying {
-			*s.tally(group, slot) = *from.tally(other, was)
+			t := s.tally(group, slot)
+			if *t = *from.tally(other, was); slices.Contains(origins[:min(i, len(origins))], origin) {
+				t.unshare()
+			}
 		}
 		if slot.method != choosing {
 			continue

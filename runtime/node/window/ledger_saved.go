@@ -157,12 +157,14 @@ func (r *Restoring) addGroups(from nodestate.Table) {
 func (r *Restoring) eachTally(table nodestate.Table, visit func(l *ledger, t *tally, accumulator, row int)) {
 	accumulators := table.Integers(savedAccumulator)
 	r.eachGroup(table, func(l *ledger, group, row int) {
-		accumulator := int(accumulators[row])
-		if r.carry.Aggregates != nil {
-			accumulator = slices.Index(r.carry.Aggregates, accumulator)
+		saved := int(accumulators[row])
+		if r.carry.Aggregates == nil {
+			visit(l, l.tally(group, &l.slots[saved]), saved, row)
 		}
-		if accumulator >= 0 {
-			visit(l, l.tally(group, &l.slots[accumulator]), accumulator, row)
+		for accumulator, origin := range r.carry.Aggregates {
+			if origin == saved {
+				visit(l, l.tally(group, &l.slots[accumulator]), accumulator, row)
+			}
 		}
 	})
 }

@@ -387,6 +387,22 @@ func TestAClockThatIsBehindOpensNoTotalAgain(t *testing.T) {
 	require.Empty(t, k.emit(false))
 }
 
+func TestSeveralAggregatesGoOnFromOne(t *testing.T) {
+	const percentile, distinct = revision.AggregateApproxPercentile, revision.AggregateCountDistinct
+	for _, crash := range []bool{false, true} {
+		k := keep(t, totalsOf(i64, percentile, distinct, revision.AggregateSum))
+		k.add(numbers[int64](1, 1, 1), numbers[int64](10, 20, 30))
+		k.write(false)
+		next := totalsOf(i64, percentile, percentile, distinct, distinct, revision.AggregateAvg)
+		next.Accumulators[2].Percent, next.Accumulators[5].Type = 25, f64
+		k.succeed(next, statename.Carry{Aggregates: []int{0, 1, 1, 2, 2, 3}}, crash)
+		k.add(numbers[int64](1, 1), numbers[int64](40, 50))
+		k.write(false)
+		k.succeed(next, statename.Carry{}, true)
+		require.Equal(t, "[[1 30 20 5 5 30]]", fmt.Sprint(k.emit(false)))
+	}
+}
+
 func TestCollectionsAreChosenAndSaved(t *testing.T) {
 	vec := datatype.Type{Kind: datatype.KindVec, Element: &i64}
 	plan := totalsOf(vec, revision.AggregateFirst, revision.AggregateLast)

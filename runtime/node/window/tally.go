@@ -1,6 +1,7 @@
 package window
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -44,6 +45,15 @@ func (t *tally) reset() {
 		s.used = 0
 	} else {
 		t.sketch = nil
+	}
+}
+
+// unshare gives a copy of a tally its own memory.
+func (t *tally) unshare() {
+	t.numbers, t.texts = maps.Clone(t.numbers), maps.Clone(t.texts)
+	if shared := t.sketch; shared != nil {
+		t.sketch = &sketch{}
+		t.sketch.merge(shared, 1)
 	}
 }
 

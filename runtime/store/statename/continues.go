@@ -17,10 +17,11 @@ type Carry struct {
 	Arguments []int
 	// Departed has for each aggregate before the one that takes its departed values; -1 for none.
 	Departed []int
-	// Aggregates has for each aggregate of a window with EMIT EACH its number before; -1 for one that has none.
+	// Aggregates has for each aggregate of a window with EMIT EACH the number of the one that it goes on from; -1 for none.
+	// Several may have the same.
 	Aggregates []int
-	// AddsAggregates tells that one of those is new, and counts from the change on.
-	AddsAggregates bool
+	// Added names for people those that count from the change on, and Lost the saved ones that they replace.
+	Added, Lost []string
 	// Replaces tells that a saved argument, column or aggregate goes while a new one comes, as when it is renamed or gets another
 	// type. Results then lack values that they would have had without the change.
 	Replaces bool
@@ -32,7 +33,7 @@ func (c Carry) AddsNulls() bool { return slices.Contains(c.Arguments, -1) }
 // Continues reports whether state that was saved under a name goes on under a meaning, which may be nil.
 //
 //   - A window goes on if each of its arguments is saved or optional. Other columns and the aggregates may change.
-//   - A window with EMIT EACH goes on with the aggregates whose function and arguments stay.
+//   - A window with EMIT EACH goes on with the aggregates that a saved one answers.
 //   - A deduplicator goes on if its key is made of the same columns in the same way.
 //   - Correlators, reorderers and relays keep whole rows. They go on if each column is saved or optional.
 //
@@ -57,23 +58,6 @@ func Continues(before string, after *revision.StateMeaning) (Carry, bool) {
 		return Carry{}, false
 	}
 	return Carry{Replaces: !slices.EqualFunc(was.rows, is.rows, func(was, is []column) bool { return has(was, is) || has(is, was) })}, true
-}
-
-func aggregates(was, is name) (Carry, bool) {
-	carry, left := Carry{Aggregates: make([]int, len(is.aggregates))}, slices.Clone(was.aggregates)
-	for i, wanted := range is.aggregates {
-		// Equal aggregates are volatile, and each has a value of its own.
-		switch carry.Aggregates[i] = slices.Index(left, wanted); {
-		case carry.Aggregates[i] >= 0:
-			left[carry.Aggregates[i]] = ""
-		case strings.HasPrefix(wanted, ofGroup):
-			return Carry{}, false
-		case !strings.HasPrefix(wanted, ofWindow):
-			carry.AddsAggregates = true
-		}
-	}
-	carry.Replaces = carry.AddsAggregates && slices.ContainsFunc(left, func(call string) bool { return call != "" && !strings.HasPrefix(call, ofWindow) })
-	return carry, true
 }
 
 func windows(was, is name, optional []uint32) (Carry, bool) {

@@ -55,9 +55,9 @@ func TestAWindowWithEmitEachGoesOnWithTheAggregatesThatStay(t *testing.T) {
 	}{
 		{name(shop + sum + rows), name(shop + rows + stamp + sum), Carry{Aggregates: []int{0, 2, -1, 1}}},
 		{name(shop + sum + rows), name(shop + sum), Carry{Aggregates: []int{0, 1}}},
-		{name(shop + sum + stamp), name(shop + sum + rows), Carry{Aggregates: []int{0, 1, -1}, AddsAggregates: true}},
-		{name(shop + sum), name(shop + minus), Carry{Aggregates: []int{0, -1}, AddsAggregates: true, Replaces: true}},
-		{rate("I64"), rate("STRING"), Carry{Aggregates: []int{0, -1}, AddsAggregates: true, Replaces: true}},
+		{name(shop + sum + stamp), name(shop + sum + rows), Carry{Aggregates: []int{0, 1, -1}, Added: []string{"count(*)"}}},
+		{name(shop + sum), name(shop + minus), Carry{Aggregates: []int{0, -1}, Added: []string{"sum(cents …)"}, Lost: []string{"sum(cents)"}, Replaces: true}},
+		{rate("I64"), rate("STRING"), Carry{Aggregates: []int{0, -1}, Added: []string{"arg_max(cents, shop …)"}, Lost: []string{"arg_max(cents, shop …)"}, Replaces: true}},
 	} {
 		carry, continues := Continues(c.before, &revision.StateMeaning{Text: c.after})
 		require.True(t, continues, c.after)
