@@ -12,7 +12,6 @@ import (
 	"nervix/controlplane/planner"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
-	"nervix/controlplane/transaction"
 	"nervix/generated/document"
 	"nervix/generated/model"
 	"nervix/generated/statement"
@@ -49,7 +48,7 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
 		case carry.AddsNulls():
 			d.Changes[at].Note = "open windows keep their rows, in which a new argument is null"
 		case carry.Added != nil:
-			d.Changes[at].Note = "its groups stay, and a new aggregate counts only the rows from now on; " + transaction.QuietGroups
+			d.Changes[at].Note = "its groups stay, and a new aggregate counts only the rows from now on; " + planner.QuietGroups
 		}
 	}
 	if p.Present.running {

@@ -70,6 +70,9 @@ func (t *tables) stateOf(m *contract.Processor, parts []string) *revision.StateM
 	return &revision.StateMeaning{Text: strings.Join(parts, "\n")}
 }
 
+// QuietGroups tells what a new aggregate means for a group of EMIT EACH.
+const QuietGroups = "until a group's next row, a new min, max, avg or the like is null, which needs an OPTIONAL field or coalesce"
+
 // Continues reports whether the state that a step or a materialized relay has in one valid graph goes on in another.
 // It is true where there is none.
 func Continues(before, after *registry.Graph, key model.Key) (statename.Carry, bool) {

@@ -15,9 +15,6 @@ type Discard struct {
 	Rows int
 }
 
-// QuietGroups tells what a new aggregate means for a group of EMIT EACH.
-const QuietGroups = "until a group's next row, a new min, max, avg or the like is null, which needs an OPTIONAL field or coalesce"
-
 // CountDiscards fills in Ended, and Discards, Incomplete and Partial from the rows that each node retains. Those change with every record, so they are
 // no part of the plan or of its basis.
 func (r *Inspection) CountDiscards(retained func(model.Key) int) {

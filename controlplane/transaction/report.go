@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"nervix/controlplane/planner"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/transaction/topology"
 	"nervix/generated/machine"
@@ -44,7 +45,7 @@ func (r *Inspection) Lines() []string {
 		t.line("keeps", fmt.Sprintf("%d retained row(s) of %s; a new %s is null in them", d.Rows, keyText(d.Node), value))
 	}
 	for _, d := range r.Partial {
-		t.line("keeps", fmt.Sprintf("%d group(s) of %s; a new aggregate counts only the rows from the commit on; %s", d.Rows, keyText(d.Node), QuietGroups))
+		t.line("keeps", fmt.Sprintf("%d group(s) of %s; a new aggregate counts only the rows from the commit on; %s", d.Rows, keyText(d.Node), planner.QuietGroups))
 	}
 	operations, steps := r.ordered()
 	for _, o := range operations {
