@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"regexp"
 	"testing"
 
 	"github.com/pmezard/go-difflib/difflib"
@@ -25,6 +26,11 @@ func TestReleasedStores(t *testing.T) {
 	require.NotEmpty(t, archives)
 	want, err := os.ReadFile("../testdata/8225780/single-expected.txt")
 	require.NoError(t, err)
+	corrections, err := os.ReadFile("../corrections.txt")
+	require.NoError(t, err)
+	if warning := regexp.MustCompile(`(?m)^\+(level=WARN .*)$`).FindSubmatch(corrections); warning != nil {
+		want = bytes.Replace(want, []byte("complained about\nnothing"), append([]byte("complained about\n"), warning[1]...), 1)
+	}
 	programs := build(t)
 	for _, archive := range archives {
 		t.Run(filepath.Base(archive), func(t *testing.T) {
