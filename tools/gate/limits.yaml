@@ -4,6 +4,6 @@ modules of nervix-server: 128
 modules of nervix-cli: 118
 kilobytes of nervix-server: 124500
 kilobytes of nervix-cli: 107500
-kilobytes of our object files: 392000
+kilobytes of our object files: 396000
 test binaries: 201
 test binaries of make test: 140
