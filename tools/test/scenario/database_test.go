@@ -58,11 +58,14 @@ func TestDatabases(t *testing.T) {
 }
 
 func (d dialect) actions(database *tabletest.Database) map[string]action {
+	var inUse sync.Mutex // a script may stop the database
 	return map[string]action{
 		"fill": fill,
 		"database": func(ts *testscript.TestScript, _ bool, args []string) error {
 			switch strings.Join(args, " ") {
 			case "use":
+				inUse.Lock()
+				ts.Defer(inUse.Unlock)
 				ts.Setenv("SYSTEM", d.system)
 				ts.Setenv("KEY", d.key)
 				ts.Setenv("ADDR", database.URL(database.Address))
