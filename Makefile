@@ -159,7 +159,7 @@ scenarios-on-three: build ## Run the scenarios of one node on three; SCENARIOFLA
 CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd/*.go' 'controlplane/*.go' 'runtime/*.go' ':!*_test.go')))
 # The detector needs each path only once, and makes it ten times slower, so it runs no sweeps.
 race: ## Run the packages that start goroutines under the race detector; CORE=1 runs only the core of the data plane
-	THOROUGH= RAPID_CHECKS=15 CGO_ENABLED=1 $(TEST) -race $(if $(CORE),$(addprefix ./runtime/,ack relay node execution forward replica),$(addprefix ./,$(CONCURRENT)))
+	THOROUGH= RAPID_CHECKS=15 CGO_ENABLED=1 $(TEST) -race $(if $(CORE),$(addprefix ./runtime/,ack relay node node/emit node/ingest execution forward replica),$(addprefix ./,$(CONCURRENT)))
 
 stores: build ## Open the stores that the releases wrote
 	go run ./tools/test/compat -bin $(BIN) -built 0

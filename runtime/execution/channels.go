@@ -11,6 +11,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/forward"
 	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/pause"
 	"nervix/runtime/relay"
 )
@@ -50,7 +51,7 @@ func (c channelTasks) without(others channelTasks) []*node.Task {
 
 // channelTasksOf returns the channel tasks of a revision. Those of the present one stay where their channel does, so that a change
 // keeps the order and the queues of the relays that it does not touch.
-func (d *Domain) channelTasksOf(env *node.Environment, l *layout, present channelTasks) channelTasks {
+func (d *Domain) channelTasksOf(env *operator.Environment, l *layout, present channelTasks) channelTasks {
 	if env.Revision.Mode != revision.BuildModeRunning {
 		return channelTasks{}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"nervix/generated/message"
 	"nervix/runtime/clock"
-	"nervix/runtime/node"
+	"nervix/runtime/node/emit"
 	"nervix/runtime/pause"
 	"nervix/runtime/store/nodestate"
 )
@@ -53,7 +53,7 @@ const (
 // pauseForCut is pauseAll, in which the emitters that are stuck set their rows aside. The shares of those rows stay open,
 // so each is still among the stored results of a step, or lies behind the offsets of its source.
 func (d *Domain) pauseForCut(ctx context.Context, barrier pause.Barrier) (resume func(), err error) {
-	var emitters []*node.Emitter
+	var emitters []*emit.Emitter
 	var watchers sync.WaitGroup
 	draining, drained := context.WithCancel(ctx)
 	for _, step := range d.steps {
@@ -73,7 +73,7 @@ func (d *Domain) pauseForCut(ctx context.Context, barrier pause.Barrier) (resume
 	}, err
 }
 
-func divertOnceStuck(ctx context.Context, emitter *node.Emitter) {
+func divertOnceStuck(ctx context.Context, emitter *emit.Emitter) {
 	moves, since := emitter.Moves(), time.Now()
 	for clock.Sleep(ctx, stuckLook) {
 		if now := emitter.Moves(); now != moves || emitter.Idle() {

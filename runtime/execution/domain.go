@@ -19,6 +19,8 @@ import (
 	"nervix/runtime/forward"
 	"nervix/runtime/guest"
 	"nervix/runtime/node"
+	"nervix/runtime/node/ingest"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 	"nervix/runtime/relay"
@@ -59,7 +61,7 @@ type Snapshot struct {
 	Revision *revision.ExecutionRevision
 	Relays   map[string]*relay.Relay
 	Branches map[string]*branch.Registry
-	Lookups  map[string]*node.Lookup
+	Lookups  map[string]*operator.Lookup
 	// Tasks are all steps but relays, in the order of the revision.
 	Tasks []*node.Task
 	byID  steps
@@ -72,7 +74,7 @@ type Snapshot struct {
 	reigns     map[revision.Identity]*replica.Reign
 	awaited    []*replica.Reign // those whose states are not loaded yet
 
-	env              *node.Environment
+	env              *operator.Environment
 	layout           *layout
 	channels         channelTasks
 	remoteWatermarks remoteWatermarks
@@ -85,7 +87,7 @@ func (d *Domain) Snapshot() *Snapshot { return d.snapshot.Load() }
 func (d *Domain) Outstanding() int { return d.tracker.Outstanding() }
 
 // Ingestor returns an ingestor that runs here; nil for any other name.
-func (s *Snapshot) Ingestor(name string) *node.Ingestor {
+func (s *Snapshot) Ingestor(name string) *ingest.Ingestor {
 	return s.byID[revision.Identity{Kind: revision.NodeKindIngestor, Name: name}].ingestor
 }
 
@@ -137,10 +139,10 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 
 // environment lends the domain's parts to its steps. Relays and branches that exist already, by
 // name, are taken over.
-func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snapshot) (*node.Environment, error) {
+func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snapshot) (*operator.Environment, error) {
 	d.layout = newLayout(d.config.Peers, desired)
 	summaries := d.held.Summaries()
-	env := &node.Environment{
+	env := &operator.Environment{
 		Shared: d.layout.shared, Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
 		Content: d.config.Content, Secrets: d.config.Secrets, Guests: d.config.Guests, Saves: d.config.Store != nil, Evicted: d.Evicted,
@@ -195,13 +197,13 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 }
 
 // publishSnapshot brings the holdings to a revision, and replaces the routing state with one pointer operation.
-func (d *Domain) publishSnapshot(env *node.Environment) {
+func (d *Domain) publishSnapshot(env *operator.Environment) {
 	d.held.Prune(env.Revision, d.layout.runs)
 	d.held.FollowStore(env.Revision, d.layout.runs)
 	d.held.FollowOwners(env, d.layout.placed, d.layout.runs)
 	s := &Snapshot{
 		Host: env.Host, Revision: env.Revision, summaries: d.held.Summaries(), Relays: map[string]*relay.Relay{}, Branches: map[string]*branch.Registry{},
-		Lookups: map[string]*node.Lookup{}, byID: maps.Clone(d.steps), Tasks: d.steps.tasks(env.Revision), env: env, layout: d.layout,
+		Lookups: map[string]*operator.Lookup{}, byID: maps.Clone(d.steps), Tasks: d.steps.tasks(env.Revision), env: env, layout: d.layout,
 	}
 	for i := range env.Revision.Relays {
 		s.Relays[env.Revision.Relays[i].Name] = env.Relays[i]
@@ -272,7 +274,7 @@ func (d *Domain) keepAlive(ctx context.Context) {
 
 // lookup returns the hash map of the previous snapshot when its table is still that of the plan, or a
 // new one.
-func (d *Domain) lookup(env *node.Environment, plan *revision.HashMap, previous *Snapshot) (*node.Lookup, error) {
+func (d *Domain) lookup(env *operator.Environment, plan *revision.HashMap, previous *Snapshot) (*operator.Lookup, error) {
 	table, err := d.held.Table(env, plan)
 	if err != nil {
 		return nil, (&failure.BuildStep{Step: "resource", Subject: "hash map '" + plan.Name + "'"}).WithCause(err)
@@ -280,5 +282,5 @@ func (d *Domain) lookup(env *node.Environment, plan *revision.HashMap, previous 
 	if previous.Lookups[plan.Name] != nil && previous.Lookups[plan.Name].Table == table {
 		return previous.Lookups[plan.Name], nil
 	}
-	return node.NewLookup(env, plan.Name, table), nil
+	return operator.NewLookup(env, plan.Name, table), nil
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"nervix/generated/revision"
-	"nervix/runtime/node"
+	"nervix/runtime/node/emit"
 	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 )
@@ -25,7 +25,7 @@ func (f forced) has(identity revision.Identity) bool {
 }
 
 // closeSink closes the sink of an emitter that has stopped.
-func (f forced) closeSink(ctx context.Context, emitter *node.Emitter) {
+func (f forced) closeSink(ctx context.Context, emitter *emit.Emitter) {
 	if f.has(emitter.Identity()) {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, forcedClose)

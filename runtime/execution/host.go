@@ -21,6 +21,7 @@ import (
 	"nervix/runtime/execution/subscriptions"
 	"nervix/runtime/guest"
 	"nervix/runtime/node"
+	"nervix/runtime/node/ingest"
 	"nervix/runtime/pause"
 	"nervix/runtime/replica"
 	"nervix/runtime/report"
@@ -402,7 +403,7 @@ func (h *Host) endHandles(domain string) {
 // Activate lets the sources of a prepared revision deliver and waits for their startup boundary, and for the state and
 // the resets of the steps. A stopped domain has nothing to activate. The wait lies outside the turn, so that a stop can end it.
 func (h *Host) Activate(ctx context.Context, domain string) error {
-	var opened []*node.Ingestor
+	var opened []*ingest.Ingestor
 	var successions func(context.Context)
 	err := h.change(ctx, domain, func(_ context.Context, s *slot) error {
 		if s.current == nil {

@@ -13,6 +13,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/execution/holdings"
 	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 )
 
@@ -24,7 +25,7 @@ type Inspection struct {
 	MessageErrors, GeneralErrors uint64
 	// Readiness is the state of the connection; nil for steps without one, and before the first
 	// connection attempt ended.
-	Readiness *node.Readiness
+	Readiness *operator.Readiness
 	// Notices are what the connector of the step has told.
 	Notices []connector.Notice
 	// Pressed tells that memory pressure pauses the ingestor.

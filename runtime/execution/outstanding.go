@@ -6,7 +6,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/node"
+	"nervix/runtime/node/emit"
 	"nervix/runtime/pause"
 )
 
@@ -55,7 +55,7 @@ func (d *Domain) outstanding() *outstanding {
 }
 
 // publishing names what a busy emitter does.
-func publishing(emitter *node.Emitter) string {
+func publishing(emitter *emit.Emitter) string {
 	if emitter.Unattended() {
 		return "no consumer"
 	}

@@ -12,6 +12,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/forward"
 	"nervix/runtime/node"
+	"nervix/runtime/node/ingest"
 	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 )
@@ -99,7 +100,7 @@ func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, scope pause.S
 // closeGates closes the gates of relays in the order of the flow. Behind each closed gate the consumers
 // finish what they hold before the next gate closes, so that nothing waits at a gate downstream. The publishing tasks
 // begin to retain only when the first gate behind them closes.
-func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, feeding []*node.Ingestor, relays []string, publishing []*node.Task) error {
+func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, feeding []*ingest.Ingestor, relays []string, publishing []*node.Task) error {
 	// What the held ingestors have taken leaves while the gates are open. Behind a closed gate it would
 	// wait for the end of the pause, which waits for it when such an ingestor is exchanged.
 	sources := make([]*node.Task, len(feeding))
@@ -145,7 +146,7 @@ func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, f
 }
 
 // feeding lists the ingestors with a route into one of the relays.
-func (s *Snapshot) feeding(relays []string) (list []*node.Ingestor) {
+func (s *Snapshot) feeding(relays []string) (list []*ingest.Ingestor) {
 	into := func(route revision.Route) bool { return slices.Contains(relays, s.Revision.Relays[route.Relay].Name) }
 	for i := range s.Revision.Nodes {
 		planned := &s.Revision.Nodes[i]
@@ -157,7 +158,7 @@ func (s *Snapshot) feeding(relays []string) (list []*node.Ingestor) {
 }
 
 // holdAll holds ingestors; hold is the kind of pause, as metrics name it.
-func holdAll(ingestors []*node.Ingestor, hold string) (release func()) {
+func holdAll(ingestors []*ingest.Ingestor, hold string) (release func()) {
 	for _, ingestor := range ingestors {
 		ingestor.Hold(hold)
 	}

@@ -6,17 +6,20 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/node"
+	"nervix/runtime/node/emit"
+	"nervix/runtime/node/ingest"
+	"nervix/runtime/node/operator"
 )
 
 // step is a step of the graph that runs on this node. A processor has only its task.
 type step struct {
 	task     *node.Task
-	ingestor *node.Ingestor
-	emitter  *node.Emitter
+	ingestor *ingest.Ingestor
+	emitter  *emit.Emitter
 }
 
 // readiness returns the state of the connection; nil without one.
-func (s step) readiness() *node.Readiness {
+func (s step) readiness() *operator.Readiness {
 	switch {
 	case s.ingestor != nil:
 		return s.ingestor.Readiness()
@@ -28,7 +31,7 @@ func (s step) readiness() *node.Readiness {
 
 type steps map[revision.Identity]step
 
-func (all steps) ingestors() (list []*node.Ingestor) {
+func (all steps) ingestors() (list []*ingest.Ingestor) {
 	for _, s := range all {
 		if s.ingestor != nil {
 			list = append(list, s.ingestor)
@@ -59,7 +62,7 @@ func (all steps) closeSinks(ctx context.Context, force forced) {
 }
 
 // prepare makes the chosen steps of a revision; with an error everything opened is closed again.
-func (d *Domain) prepare(ctx context.Context, env *node.Environment, chosen func(revision.Identity) bool) (steps, error) {
+func (d *Domain) prepare(ctx context.Context, env *operator.Environment, chosen func(revision.Identity) bool) (steps, error) {
 	ctx, cancel := context.WithTimeout(ctx, d.config.DrainTimeout)
 	defer cancel()
 	made := steps{}
@@ -77,7 +80,7 @@ func (d *Domain) prepare(ctx context.Context, env *node.Environment, chosen func
 }
 
 // install makes prepared steps part of the domain, with the state that is held for them. Ingestors wait for Host.Activate.
-func (d *Domain) install(env *node.Environment, made steps) {
+func (d *Domain) install(env *operator.Environment, made steps) {
 	for i := range env.Revision.Nodes {
 		planned := &env.Revision.Nodes[i]
 		if s, is := made[planned.Identity]; is {
@@ -90,7 +93,7 @@ func (d *Domain) install(env *node.Environment, made steps) {
 // preparation visits the plan of one step and adds it to a set.
 type preparation struct {
 	ctx     context.Context
-	env     *node.Environment
+	env     *operator.Environment
 	planned *revision.Node
 	into    steps
 }
@@ -99,7 +102,7 @@ type preparation struct {
 func (preparation) VisitRelayNode(*revision.RelayNode) error { return nil }
 
 func (p preparation) VisitIngestor(plan *revision.Ingestor) error {
-	made, err := node.NewIngestor(p.ctx, p.env, p.planned, plan)
+	made, err := ingest.New(p.ctx, p.env, p.planned, plan)
 	if err == nil {
 		p.into[p.planned.Identity] = step{task: made.Task, ingestor: made}
 	}
@@ -115,7 +118,7 @@ func (p preparation) VisitProcessor(plan *revision.Processor) error {
 }
 
 func (p preparation) VisitEmitter(plan *revision.Emitter) error {
-	made, err := node.NewEmitter(p.ctx, p.env, p.planned, plan)
+	made, err := emit.New(p.ctx, p.env, p.planned, plan)
 	if err == nil {
 		p.into[p.planned.Identity] = step{task: made.Task, emitter: made}
 	}

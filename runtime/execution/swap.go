@@ -12,6 +12,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/execution/holdings"
 	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 )
@@ -57,7 +58,7 @@ func (d *Domain) change(ctx context.Context, barrier pause.Barrier, desired *rev
 }
 
 // adoptNodes applies hot changes in place; some may be applied when it fails.
-func (d *Domain) adoptNodes(ctx context.Context, env *node.Environment, nodes []revision.Identity) error {
+func (d *Domain) adoptNodes(ctx context.Context, env *operator.Environment, nodes []revision.Identity) error {
 	for i := range env.Revision.Nodes {
 		planned := &env.Revision.Nodes[i]
 		if planned.Identity.Kind == revision.NodeKindRelay || !slices.Contains(nodes, planned.Identity) {
@@ -85,7 +86,7 @@ func (d *Domain) onlyPlacementDiffers(planned *revision.Node) bool {
 }
 
 // complete makes the revision of an environment the current one.
-func (d *Domain) complete(ctx context.Context, env *node.Environment) {
+func (d *Domain) complete(ctx context.Context, env *operator.Environment) {
 	d.revision = env.Revision
 	d.publishSnapshot(env)
 	d.moveSubscriptions()
@@ -100,7 +101,7 @@ func (d *Domain) complete(ctx context.Context, env *node.Environment) {
 const resetWait = 5 * time.Second
 
 // adoptNode prepares a step from its new plan and gives the running one what is hot-applicable.
-func (d *Domain) adoptNode(ctx context.Context, env *node.Environment, planned *revision.Node) (bool, error) {
+func (d *Domain) adoptNode(ctx context.Context, env *operator.Environment, planned *revision.Node) (bool, error) {
 	running, exists := d.steps[planned.Identity]
 	if !exists {
 		return false, nil

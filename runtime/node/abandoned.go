@@ -19,8 +19,8 @@ func dismiss(share ack.Share) bool {
 }
 
 // withoutAbandoned dismisses the abandoned rows of a batch and returns the others, which may be none.
-func (t *Task) withoutAbandoned(b *batch.Batch) *batch.Batch {
-	if b.Acks.Unobserved() || t.env.Tracker.Failures() == 0 {
+func (h *Host) withoutAbandoned(b *batch.Batch) *batch.Batch {
+	if b.Acks.Unobserved() || h.env.Tracker.Failures() == 0 {
 		return b
 	}
 	kept := make([]int32, 0, b.Rows)
@@ -46,6 +46,6 @@ func (t *Task) Review() {
 // review dismisses the abandoned rows that wait for state.
 func (d *dependencies) review() {
 	for _, p := range d.take(d.parked.Abandoned()) {
-		d.park(p.Tag, d.task.withoutAbandoned(p.Batch))
+		d.park(p.Tag, d.task.host.withoutAbandoned(p.Batch))
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/node/nodetest"
 )
 
 // abandon gives an input rows whose source has given them up on their way.
@@ -36,7 +37,7 @@ func TestAbandonedRowsLeaveACorrelator(t *testing.T) {
 	require.Empty(t, d.published(1), "the partner waits for the repetition")
 	d.feed(0, order{"a", 1}, order{"b", 1})
 	require.Equal(t, []string{"a 1"}, d.published(1))
-	require.Equal(t, "<nil>", outcomes(partner))
+	require.Equal(t, "<nil>", nodetest.Outcomes(partner))
 	d.at(200)
 	require.Equal(t, []string{"b 1"}, d.published(4))
 	require.Zero(t, stateBytes(d.task))

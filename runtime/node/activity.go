@@ -1,10 +1,8 @@
 package node
 
 import (
-	"maps"
-	"slices"
-
 	"nervix/generated/message"
+	"nervix/runtime/node/operator"
 )
 
 // Activity returns what the task spends its time on, and what waits for it.
@@ -18,15 +16,11 @@ func (t *Task) Activity() *message.Activity {
 			a.Lacks = append(a.Lacks, wait.Relay)
 		}
 	}
-	switch work := t.work.(type) {
-	case *ingestor:
-		a.Awaiting = work.awaitingPercent()
-		work.holds.mu.Lock()
-		defer work.holds.mu.Unlock()
-		a.Holds = slices.Sorted(maps.Keys(work.holds.causes))
-	case *emitter:
-		a.Unattended = work.offers.sink != nil && !work.offers.sink.Attended() && t.Waiting() > 0
+	external, is := t.work.(operator.External)
+	if is {
+		external.Describe(a)
 	}
+	a.Unattended = a.Unattended && t.Waiting() > 0
 	return a
 }
 
@@ -35,7 +29,8 @@ func (t *Task) Seconds(o message.Occupation) float64 { return t.watch.Seconds(o)
 
 // resting is the occupation of a task without work. An emitter whose batches are with consumers waits for those.
 func (t *Task) resting() message.Occupation {
-	if e, is := t.work.(*emitter); is && e.offers.open.Len() > 0 {
+	sink, is := t.work.(operator.Sink)
+	if is && sink.Awaiting() {
 		return message.OccupationSink
 	}
 	return message.OccupationIdle

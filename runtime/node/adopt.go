@@ -18,7 +18,7 @@ import (
 // in process ends by the old values; every batch that the task takes later meets the new ones.
 func (t *Task) Adopt(next *Task) bool {
 	running, successor := t.work.(*processor), next.work.(*processor)
-	if t.Awaits() || !t.sameStructure(next) || !running.sameAs(successor.transform) {
+	if t.Awaits() || !t.sameStructure(next) || !running.SameAs(successor.Transform) {
 		return false
 	}
 	t.offer(func(ctx context.Context) {
@@ -33,7 +33,7 @@ func (t *Task) Adopt(next *Task) bool {
 			out.adopt(next.outputs[i])
 		}
 		running.filter, running.keySchema, running.derivesKey = successor.filter, successor.keySchema, successor.derivesKey
-		running.adopt(successor.transform)
+		running.Adopt(successor.Transform)
 	})
 	return true
 }
@@ -61,7 +61,7 @@ func (t *Task) Bequeath(successors []*Task) {
 	for _, p := range t.states.release() {
 		next, input := t.inputs[p.Tag.input].among(successors)
 		if next == nil {
-			t.giveUp(p.Batch, ack.ErrStopped)
+			t.host.GiveUp(p.Batch, ack.ErrStopped)
 			continue
 		}
 		next.inherited = append(next.inherited, inherited{input, p.Batch})

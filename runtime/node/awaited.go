@@ -44,7 +44,7 @@ func (t *Task) awaitState(ctx context.Context) bool {
 		}
 		t.watch.Resume(working)
 		if !t.Awaits() {
-			t.work.start()
+			t.work.Start()
 			if asked != nil {
 				t.answer(ctx, *asked)
 			}
@@ -66,7 +66,7 @@ func (t *Task) giveUpQueued(ctx context.Context) {
 	for _, in := range t.inputs {
 		for b := in.consumer.Inbox.Take(); b != nil; b = in.consumer.Inbox.Take() {
 			t.moves.Add(1)
-			t.loseUndelivered(ctx, b.Acks.Unawaited(b.Rows), ack.ErrStopped)
+			t.host.loseUndelivered(ctx, b.Acks.Unawaited(b.Rows), ack.ErrStopped)
 			b.Acks.Resolve(ack.ErrStopped)
 		}
 	}

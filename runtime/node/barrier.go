@@ -7,8 +7,8 @@ import (
 
 	"nervix/generated/message"
 	"nervix/generated/revision"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
-	"nervix/runtime/watermark"
 )
 
 // barrier carries the watermark from the sources to one window processor, behind the rows that were read before it.
@@ -97,30 +97,16 @@ func (b *barrier) advance(t *Task) bool {
 }
 
 func (b *barrier) queued(t *Task) {
+	origin, originates := t.work.(operator.Origin)
 	switch {
 	case !b.Aligned:
-	case t.listens && t.progress.Dated():
-		b.read(t.progress.Read(t.identity.Name, t.env.Host))
-	case t.progress.Dated() && t.stale() != nil:
-		b.Mark = watermark.None // the source is held, and only looks idle
-	case t.progress != nil:
-		latest, idle := t.progress.Latest()
-		if mark := t.progress.Watermark(); !idle || latest == watermark.None || latest >= b.Floor {
-			b.Mark = min(b.Mark, mark)
-		}
+	case originates:
+		origin.Mark(&b.Barrier)
 	case len(t.inputs) == 0 || t.redates():
 		b.Mark = min(b.Mark, t.env.Clock.Now()) // a generator, or a total
 	}
 	until := t.worked + t.backlog()
 	b.fences = append(b.fences, func() bool { return t.worked >= until || t.backlog() == 0 })
-}
-
-// read adds the first reading of a listener. The rows before a later one may not have passed every path.
-func (b *barrier) read(r message.ListenerReading) {
-	known := slices.ContainsFunc(b.Listeners, func(other message.ListenerReading) bool { return other.Ingestor == r.Ingestor && other.Node == r.Node })
-	if !known && (r.Busy || r.Latest == watermark.None || r.Latest >= b.Floor) {
-		b.Listeners = append(b.Listeners, r)
-	}
 }
 
 func (b *barrier) collected(t *Task) {
@@ -145,7 +131,7 @@ func (b *barrier) retained(t *Task) {
 		if b.Aligned {
 			b.Held = min(b.Held, c.outbox.Earliest())
 			if !t.overtaken {
-				b.Held = min(b.Held, t.stateful.earliest())
+				b.Held = min(b.Held, t.stateful.Earliest())
 			}
 		}
 		c.mu.Unlock()
@@ -158,11 +144,9 @@ func (b *barrier) retained(t *Task) {
 
 // unsent waits for the rows of an inferencer, and for those of an emitter: each may still become an error record.
 func (b *barrier) unsent(t *Task) {
-	if n, is := transformOf[*inferencer](t); is {
-		b.fences = append(b.fences, n.buffer.Fence())
-	}
-	if e, is := t.work.(*emitter); is {
-		b.fences = append(b.fences, e.fence())
+	own, is := roleOf[operator.Buffering](t)
+	if is {
+		b.fences = append(b.fences, own.Fence())
 	}
 }
 

@@ -32,7 +32,7 @@ func (t *Task) process(ctx context.Context, input int, b *batch.Batch) {
 	if t.states != nil {
 		t.states.resolve(ctx, input, b)
 	} else {
-		t.work.consume(ctx, input, b, nil)
+		t.work.Consume(ctx, input, b, nil)
 	}
 	t.forgetEvicted(b)
 }
@@ -61,7 +61,7 @@ func (t *Task) processCollected(ctx context.Context, input int) {
 func (t *Task) processPart(ctx context.Context, input int, take func() (*batch.Batch, error)) {
 	part, err := take()
 	if err != nil {
-		t.internal(err, 0) // the rows have been failed
+		t.host.Internal(err, 0) // the rows have been failed
 		return
 	}
 	if part != nil {

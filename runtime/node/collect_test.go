@@ -7,6 +7,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/node/nodetest"
 )
 
 func collecting(collect *revision.Collect) *revision.Processor {
@@ -27,10 +28,10 @@ func TestCollectionJoinsUntilItsTime(t *testing.T) {
 	d.at(100)
 	require.Empty(t, d.published(1), "the first rows came at 1")
 	d.at(101)
-	require.Equal(t, "open", outcomes(first))
+	require.Equal(t, "open", nodetest.Outcomes(first))
 	require.Equal(t, []string{"a 1, a 2, a 3"}, d.published(1))
-	require.Equal(t, "<nil>, <nil>", outcomes(first))
-	require.Equal(t, "<nil>", outcomes(second))
+	require.Equal(t, "<nil>, <nil>", nodetest.Outcomes(first))
+	require.Equal(t, "<nil>", nodetest.Outcomes(second))
 	require.True(t, d.task.Idle())
 }
 
@@ -54,18 +55,18 @@ func TestCollectionEnds(t *testing.T) {
 	d := drive(t, collecting(&revision.Collect{For: 1 << 40}))
 	kept, gone := d.feed(0, order{"a", 1}), d.feed(0, order{"b", 2})
 	d.evict("b")
-	require.Equal(t, ack.ErrEvicted.Error(), outcomes(gone))
-	require.Equal(t, "open", outcomes(kept))
+	require.Equal(t, ack.ErrEvicted.Error(), nodetest.Outcomes(gone))
+	require.Equal(t, "open", nodetest.Outcomes(kept))
 	d.task.Attach()
 	d.task.Start()
 	require.NoError(t, d.task.Flush(t.Context()))
 	require.Equal(t, []string{"a 1"}, d.published(1))
-	require.Equal(t, "<nil>", outcomes(kept))
+	require.Equal(t, "<nil>", nodetest.Outcomes(kept))
 	b, root := d.batch(order{"c", 3})
 	require.NoError(t, d.env.Relays[0].Publish(t.Context(), b))
 	d.inboxes[0].Take().Acks.Resolve(nil)
 	d.task.Stop(ack.ErrStopped)
-	require.Equal(t, ack.ErrStopped.Error(), outcomes(root))
+	require.Equal(t, ack.ErrStopped.Error(), nodetest.Outcomes(root))
 }
 
 // The bounds of a collection change while rows wait, and so does whether there is one.

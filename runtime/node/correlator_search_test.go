@@ -19,7 +19,9 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/node/correlate"
+	"nervix/runtime/node/correlator"
+	"nervix/runtime/node/nodetest"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 	"nervix/runtime/store/nodestate"
@@ -51,6 +53,14 @@ func (p *predicate) combine(operation revision.BinaryOperation, l, r uint32) uin
 func (p *predicate) filter() revision.Filter {
 	count := uint32(len(p.instructions))
 	return revision.Filter{Registers: count, Predicate: revision.Predicate{Block: revision.Block{Instructions: p.instructions, Result: count - 1}}}
+}
+
+// withoutKeys ends with a condition that means what the last one does, and in which no keys are found.
+func (p *predicate) withoutKeys() revision.Filter {
+	last := uint32(len(p.instructions) - 1)
+	either := predicate{slices.Clone(p.instructions)}
+	either.combine(revision.BinaryOperationOr, last, last)
+	return either.filter()
 }
 
 // sameAmount is left.amount = right.amount, the sides of the comparison either way.
@@ -109,21 +119,19 @@ func TestEqualityKeys(t *testing.T) {
 }
 
 // pairing makes a correlator of "in" (left) and "other" (right) whose pairs go to "out".
-func pairing(t testing.TB, where revision.Filter, match revision.MatchOrder) (*Environment, *benchClock, *revision.Processor) {
-	env, clock := benchEnvironment(t)
+func pairing(t testing.TB, where revision.Filter, match revision.MatchOrder) (*operator.Environment, *nodetest.Clock, *revision.Processor) {
+	env, clock := nodetest.Environment(t)
 	env.Revision.Relays = append(env.Revision.Relays, revision.Relay{Name: "other", Branch: revision.BranchContract{Branched: true}})
 	env.Relays = append(env.Relays, relay.New("other", columnar.ArrowSchema(&env.Revision.Schemas[0]), 1000))
 	return env, clock, &revision.Processor{
 		Inputs:    []revision.Input{{Relay: 0}, {Relay: 3}},
 		Operation: &revision.Correlator{Right: 1, Match: match, MaxTime: 100, Where: where},
 		Routes: []revision.Route{{Relay: 1, Construction: revision.Construction{Registers: 2, Operations: []revision.ConstructionOperation{
-			&revision.AssignColumn{Output: 0, Value: revision.Block{Instructions: benchLoad(0, revision.ColumnSourceLeft, 0, datatype.KindString)}},
-			&revision.AssignColumn{Output: 1, Value: revision.Block{Instructions: benchLoad(1, revision.ColumnSourceRight, 1, datatype.KindI64), Result: 1}},
+			&revision.AssignColumn{Output: 0, Value: revision.Block{Instructions: nodetest.Load(0, revision.ColumnSourceLeft, 0, datatype.KindString)}},
+			&revision.AssignColumn{Output: 1, Value: revision.Block{Instructions: nodetest.Load(1, revision.ColumnSourceRight, 1, datatype.KindI64), Result: 1}},
 		}}}},
 	}
 }
-
-func correlatorOf(task *Task) *correlator { return task.work.(*processor).transform.(*correlator) }
 
 // With keys and without them the same pairs leave, and the same records are settled.
 func TestKeysChangeNoPair(t *testing.T) {
@@ -136,12 +144,12 @@ func TestKeysChangeNoPair(t *testing.T) {
 		}
 		match := rapid.SampledFrom([]revision.MatchOrder{revision.MatchOrderEarliest, revision.MatchOrderLatest}).Draw(rt, "match")
 		var both [2]*driven
-		for i := range both {
-			env, clock, plan := pairing(t, p.filter(), match)
+		for i, where := range []revision.Filter{p.filter(), p.withoutKeys()} {
+			keys, _ := program.EqualityKeys(&where)
+			require.Equal(rt, i == 0, keys != nil)
+			env, clock, plan := pairing(t, where, match)
 			both[i] = driveIn(t, env, clock, plan)
 		}
-		require.NotNil(rt, correlatorOf(both[0].task).keys[left])
-		correlatorOf(both[1].task).keys = [2]*program.Values{}
 		var roots [2][]*ack.Root
 		now := int64(1)
 		for range rapid.IntRange(1, 12).Draw(rt, "batches") {
@@ -162,7 +170,7 @@ func TestKeysChangeNoPair(t *testing.T) {
 			require.Equal(rt, both[1].published(1), both[0].published(1))
 		}
 		for i := range roots[0] {
-			require.Equal(rt, outcomes(roots[1][i]), outcomes(roots[0][i]))
+			require.Equal(rt, nodetest.Outcomes(roots[1][i]), nodetest.Outcomes(roots[0][i]))
 		}
 	})
 }
@@ -173,7 +181,7 @@ func tenantsOf(d *driven) []*branch.Key {
 }
 
 // unpaired is a batch of orders with amounts that no other order has.
-func unpaired(env *Environment, count int) *batch.Batch {
+func unpaired(env *operator.Environment, count int) *batch.Batch {
 	tenants, amounts := array.NewStringBuilder(memory.DefaultAllocator), array.NewInt64Builder(memory.DefaultAllocator)
 	for row := range count {
 		tenants.Append("tenant-0")
@@ -195,29 +203,30 @@ func BenchmarkCorrelator(b *testing.B) {
 			b.Run(fmt.Sprintf("waiting=%d/keys=%t", waiting, keyed), func(b *testing.B) {
 				var p predicate
 				p.sameAmount(false)
-				env, clock, plan := pairing(b, p.filter(), revision.MatchOrderEarliest)
+				where := p.filter()
+				if !keyed {
+					where = p.withoutKeys()
+				}
+				env, clock, plan := pairing(b, where, revision.MatchOrderEarliest)
 				task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
 				require.NoError(b, err)
-				if !keyed {
-					correlatorOf(task).keys = [2]*program.Values{}
-				}
 				plan.Operation.(*revision.Correlator).MaxTime = 1 << 60
-				from := benchOrders(env, 1)[0]
+				from := nodetest.Orders(env, 1)[0]
 				take := func(input int, from *batch.Batch) {
 					one := *from
 					one.Acks = ack.Uniform(ack.NewRoot(1, env.Tracker), one.Rows)
-					task.work.consume(b.Context(), input, &one, nil)
+					task.work.Consume(b.Context(), input, &one, nil)
 				}
 				if waiting > 0 {
 					take(0, unpaired(env, waiting))
 				}
-				clock.now++
+				clock.Time++
 				b.ReportAllocs()
 				for b.Loop() {
 					take(0, from)
 					take(1, from)
 				}
-				b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*benchRows), "ns/pair")
+				b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*nodetest.Rows), "ns/pair")
 			})
 		}
 	}
@@ -234,19 +243,19 @@ func TestCorrelatorRestoresLargeKeys(t *testing.T) {
 		d.feed(left, order{tenant, amount})
 	}
 	var section nodestate.Section
-	for _, named := range correlatorOf(d.task).waiting.Capture(true).Named {
+	for _, named := range d.task.stateful.SavedPart().Capture(true).Named {
 		table, err := named()
 		require.NoError(t, err)
 		section.Named = append(section.Named, table)
 	}
-	restored := &restoredWaiting{correlate.NewRestoring(env.Schema(0), env.Schema(0)), branch.NewCited(env.Branches[0], 0)}
+	restored, cited := correlator.Restore(env.Schema(0), env.Schema(0)), branch.NewCited(env.Branches[0], 0)
 	restored.Add(section)
-	restored.cited.Add(section)
+	cited.Add(section)
 	d.task = d.prepare(plan)
-	require.True(t, restored.passTo(d.task, statename.Carry{}))
-	require.Equal(t, count, correlatorOf(d.task).size().Rows)
+	require.True(t, restored.Finish(cited).PassTo(d.task.work.(*processor).Transform, statename.Carry{}))
+	require.Equal(t, count, d.task.unfinished())
 	d.feed(right, order{tenant, 1}, order{tenant, count - 1})
-	require.Equal(t, count-2, correlatorOf(d.task).size().Rows)
+	require.Equal(t, count-2, d.task.unfinished())
 }
 
 // A row that waited beside its partner would later be reported as one without partner.
@@ -255,7 +264,7 @@ func TestInterruptedRowDoesNotWait(t *testing.T) {
 	feed := func(side int) {
 		b, _ := d.batch(order{"a", 1})
 		b.Acks = ack.Set{}
-		d.task.work.consume(t.Context(), side, b, nil)
+		d.task.work.Consume(t.Context(), side, b, nil)
 	}
 	feed(left)
 	ended := make(chan struct{})
@@ -264,5 +273,5 @@ func TestInterruptedRowDoesNotWait(t *testing.T) {
 	}
 	feed(right)
 	require.Equal(t, 1, d.task.lost)
-	require.Equal(t, 1, correlatorOf(d.task).size().Rows)
+	require.Equal(t, 1, d.task.unfinished())
 }

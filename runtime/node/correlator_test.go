@@ -12,20 +12,24 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/nodetest"
 	"nervix/runtime/relay"
 )
+
+// The inputs of the correlators here.
+const left, right = 0, 1
 
 // correlating pairs orders of "in" (left) and "other" (right, relay 3) whose quotient is 1. Pairs go to "out" with the tenant of the left and the
 // amount of the right row; left rows without partner go to relay 4, right ones are dropped.
 func correlating(t *testing.T, match revision.MatchOrder) *driven {
-	env, clock := benchEnvironment(t)
+	env, clock := nodetest.Environment(t)
 	for _, name := range []string{"other", "lonely"} {
 		env.Revision.Relays = append(env.Revision.Relays, revision.Relay{Name: name, Branch: revision.BranchContract{Branched: true}})
 		env.Relays = append(env.Relays, relay.New(name, columnar.ArrowSchema(&env.Revision.Schemas[0]), 1000))
 	}
 	lonely := uint32(4)
 	number := datatype.Type{Kind: datatype.KindI64}
-	instructions := append(benchLoad(0, revision.ColumnSourceLeft, 1, datatype.KindI64), benchLoad(1, revision.ColumnSourceRight, 1, datatype.KindI64)...)
+	instructions := append(nodetest.Load(0, revision.ColumnSourceLeft, 1, datatype.KindI64), nodetest.Load(1, revision.ColumnSourceRight, 1, datatype.KindI64)...)
 	instructions = append(instructions,
 		revision.Instruction{Register: 2, Type: number, Step: &revision.BinaryStep{Operation: revision.BinaryOperationDivide, Left: 0, Right: 1}},
 		revision.Instruction{Register: 3, Type: number, Step: &revision.ConstantInteger{Bits: 1}},
@@ -38,8 +42,8 @@ func correlating(t *testing.T, match revision.MatchOrder) *driven {
 			Where: revision.Filter{Registers: 5, Predicate: revision.Predicate{Block: revision.Block{Instructions: instructions, Result: 4}}},
 		},
 		Routes: []revision.Route{{Relay: 1, Construction: revision.Construction{Registers: 2, Operations: []revision.ConstructionOperation{
-			&revision.AssignColumn{Output: 0, Value: revision.Block{Instructions: benchLoad(0, revision.ColumnSourceLeft, 0, datatype.KindString)}},
-			&revision.AssignColumn{Output: 1, Value: revision.Block{Instructions: benchLoad(1, revision.ColumnSourceRight, 1, datatype.KindI64), Result: 1}},
+			&revision.AssignColumn{Output: 0, Value: revision.Block{Instructions: nodetest.Load(0, revision.ColumnSourceLeft, 0, datatype.KindString)}},
+			&revision.AssignColumn{Output: 1, Value: revision.Block{Instructions: nodetest.Load(1, revision.ColumnSourceRight, 1, datatype.KindI64), Result: 1}},
 		}}}},
 	})
 }
@@ -49,18 +53,18 @@ func TestCorrelatorPairs(t *testing.T) {
 	d := correlating(t, revision.MatchOrderEarliest)
 	l := d.feed(0, order{"a", 1}, order{"b", 2}, order{"a", 3})
 	require.Empty(t, d.published(1))
-	d.clock.now = 50
+	d.clock.Time = 50
 	r := d.feed(1, order{"b", 1}, order{"b", 2}, order{"a", 3})
 	b := d.inboxes[1].Take()
 	require.ElementsMatch(t, []string{"b 2", "a 3"}, strings.Split(rowsText(b), ", "))
 	require.Equal(t, []int64{1, 1}, b.Low)
 	require.Equal(t, []int64{50, 50}, b.High)
-	require.Equal(t, "<nil>, <nil>, <nil>", outcomes(l), "the state has taken them over")
+	require.Equal(t, "<nil>, <nil>, <nil>", nodetest.Outcomes(l), "the state has taken them over")
 	b.Acks.Resolve(nil)
 	left := d.feed(0, order{"b", 1})
 	require.Equal(t, []string{"b 1"}, d.published(1))
-	require.Equal(t, "<nil>", outcomes(left))
-	require.Equal(t, "<nil>, <nil>, <nil>", outcomes(r))
+	require.Equal(t, "<nil>", nodetest.Outcomes(left))
+	require.Equal(t, "<nil>, <nil>, <nil>", nodetest.Outcomes(r))
 	require.Equal(t, 1, d.retained(), "a 1 still waits")
 }
 
@@ -91,26 +95,26 @@ func TestCorrelatorMatchOrder(t *testing.T) {
 func TestCorrelatorPredicateErrors(t *testing.T) {
 	d := correlating(t, revision.MatchOrderEarliest)
 	waiting := d.feed(0, order{"a", 1})
-	require.Equal(t, "<nil>", outcomes(d.feed(1, order{"a", 0})), "a division by zero is final")
+	require.Equal(t, "<nil>", nodetest.Outcomes(d.feed(1, order{"a", 0})), "a division by zero is final")
 	require.Equal(t, 1, d.retained())
 	d.feed(1, order{"a", 1})
 	require.Equal(t, []string{"a 1"}, d.published(1))
-	require.Equal(t, "<nil>", outcomes(waiting))
+	require.Equal(t, "<nil>", nodetest.Outcomes(waiting))
 }
 
 // After MAX TIME a row is sent as it is, or succeeds, as its side says.
 func TestCorrelatorTimeouts(t *testing.T) {
 	d := correlating(t, revision.MatchOrderEarliest)
 	l, r := d.feed(0, order{"a", 1}), d.feed(1, order{"a", 7})
-	d.clock.now = 60
+	d.clock.Time = 60
 	d.feed(0, order{"a", 2})
 	d.at(100)
 	require.Empty(t, d.published(4))
 	d.at(101)
-	require.Equal(t, "<nil>", outcomes(r))
+	require.Equal(t, "<nil>", nodetest.Outcomes(r))
 	require.Equal(t, 2, d.retained())
 	require.Equal(t, []string{"a 1"}, d.published(4))
-	require.Equal(t, "<nil>", outcomes(l))
+	require.Equal(t, "<nil>", nodetest.Outcomes(l))
 	require.Equal(t, 1, d.retained())
 	d.at(160)
 	require.Equal(t, []string{"a 2"}, d.published(4))
@@ -122,7 +126,7 @@ func TestCorrelatorEnds(t *testing.T) {
 	d := correlating(t, revision.MatchOrderEarliest)
 	d.feed(0, order{"a", 1}, order{"b", 1})
 	d.evict("a")
-	d.task.work.stop(ack.ErrStopped)
+	d.task.work.Stop(ack.ErrStopped)
 	require.Equal(t, 1, d.task.TakeState().Size().Rows, "the row of the other branch stays")
 }
 
@@ -203,7 +207,7 @@ func TestCorrelatorAgainstSearch(t *testing.T) {
 		require.ElementsMatch(rt, want, got)
 		require.ElementsMatch(rt, lost, sent)
 		for _, root := range roots {
-			require.NotContains(rt, outcomes(root), "open")
+			require.NotContains(rt, nodetest.Outcomes(root), "open")
 		}
 	})
 }

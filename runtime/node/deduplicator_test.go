@@ -10,16 +10,17 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/node/nodetest"
 	"nervix/runtime/relay"
 )
 
 // Rows of a deduplicator that was exchanged may fail while its successor works on the same keys.
 func TestSuccessorSharesKeysWithRowsOnTheirWay(t *testing.T) {
-	env, _ := benchEnvironment(t)
+	env, _ := nodetest.Environment(t)
 	plan := &revision.Processor{
 		Inputs: []revision.Input{{Relay: 0}}, Routes: []revision.Route{benchForward},
 		Operation: &revision.Deduplicator{MaxTime: 1 << 40, Keys: revision.Values{
-			Registers: 1, Blocks: []revision.Block{{Instructions: benchLoad(0, revision.ColumnSourceInput, 1, datatype.KindI64)}},
+			Registers: 1, Blocks: []revision.Block{{Instructions: nodetest.Load(0, revision.ColumnSourceInput, 1, datatype.KindI64)}},
 		}},
 	}
 	prepare := func() *Task {
@@ -27,13 +28,13 @@ func TestSuccessorSharesKeysWithRowsOnTheirWay(t *testing.T) {
 		require.NoError(t, err)
 		return task
 	}
-	inbox := relay.NewInbox(func() int { return benchBatches }, make(chan struct{}, 1))
+	inbox := relay.NewInbox(func() int { return nodetest.Batches }, make(chan struct{}, 1))
 	env.Relays[1].Attach(&relay.Consumer{Inbox: inbox, Attached: true})
-	orders := benchOrders(env, 10)
+	orders := nodetest.Orders(env, 10)
 	consume := func(task *Task, n int) {
 		one := *orders[n]
 		one.Acks = ack.Records(ack.NewRoot(one.Rows, nil))
-		task.work.consume(t.Context(), 0, &one, nil)
+		task.work.Consume(t.Context(), 0, &one, nil)
 	}
 	first, second := prepare(), prepare()
 	consume(first, 0)
@@ -50,7 +51,7 @@ func TestSuccessorSharesKeysWithRowsOnTheirWay(t *testing.T) {
 	consume(second, 0)
 	again := inbox.Take()
 	require.NotNil(t, again, "the keys of failed rows were not taken back")
-	require.Equal(t, benchRows, again.Rows)
+	require.Equal(t, nodetest.Rows, again.Rows)
 }
 
 // unique is a deduplicator by amount that publishes to the relay with the index 1.
@@ -58,7 +59,7 @@ func unique(t *testing.T) *driven {
 	return drive(t, &revision.Processor{
 		Inputs: []revision.Input{{Relay: 0}}, Routes: []revision.Route{benchForward},
 		Operation: &revision.Deduplicator{MaxTime: 1 << 40, Keys: revision.Values{
-			Registers: 1, Blocks: []revision.Block{{Instructions: benchLoad(0, revision.ColumnSourceInput, 1, datatype.KindI64)}},
+			Registers: 1, Blocks: []revision.Block{{Instructions: nodetest.Load(0, revision.ColumnSourceInput, 1, datatype.KindI64)}},
 		}},
 	})
 }
@@ -72,14 +73,14 @@ func TestRepetitionSharesTheFateOfItsRow(t *testing.T) {
 	onTheirWay := d.inboxes[1].Take()
 	require.Equal(t, 1, onTheirWay.Rows)
 	require.Nil(t, d.inboxes[1].Take())
-	require.Equal(t, "open, open", outcomes(first)+", "+outcomes(again))
+	require.Equal(t, "open, open", nodetest.Outcomes(first)+", "+nodetest.Outcomes(again))
 	onTheirWay.Acks.Resolve(ack.ErrStopped)
 	stopped := ack.ErrStopped.Error()
-	require.Equal(t, []string{stopped + ", " + stopped, stopped}, []string{outcomes(first), outcomes(again)})
+	require.Equal(t, []string{stopped + ", " + stopped, stopped}, []string{nodetest.Outcomes(first), nodetest.Outcomes(again)})
 	first, again = d.feed(0, row), d.feed(0, row)
 	require.Equal(t, []string{"a 1"}, d.published(1), "the key was taken back")
-	require.Equal(t, "<nil>, <nil>", outcomes(first)+", "+outcomes(again))
-	require.Equal(t, "<nil>", outcomes(d.feed(0, row)), "the row has arrived")
+	require.Equal(t, "<nil>, <nil>", nodetest.Outcomes(first)+", "+nodetest.Outcomes(again))
+	require.Equal(t, "<nil>", nodetest.Outcomes(d.feed(0, row)), "the row has arrived")
 }
 
 // A row whose source has given up is awaited by those that repeat it. When all of them have given up, it
@@ -96,9 +97,9 @@ func TestRepetitionTakesTheRowOver(t *testing.T) {
 	third.Abandon(ack.ErrStopped)
 	fourth := d.feed(0, row)
 	require.Equal(t, []string{"a 1"}, d.published(1))
-	require.Equal(t, "<nil>", outcomes(fourth))
+	require.Equal(t, "<nil>", nodetest.Outcomes(fourth))
 	onTheirWay.Acks.Resolve(ack.ErrStopped)
-	require.Equal(t, "<nil>", outcomes(d.feed(0, row)), "what fails late takes nothing back that was sent again")
+	require.Equal(t, "<nil>", nodetest.Outcomes(d.feed(0, row)), "what fails late takes nothing back that was sent again")
 }
 
 // A row that meets itself, as two ways to one deduplicator or a way back to it allow, does not wait for itself.
@@ -115,7 +116,7 @@ func TestRowDoesNotFollowItself(t *testing.T) {
 	onTheirWay.Acks.Fork(1)
 	back.Acks = onTheirWay.Acks.Clone()
 	d.task.take(t.Context(), 0, &back)
-	require.Equal(t, "open", outcomes(root))
+	require.Equal(t, "open", nodetest.Outcomes(root))
 	onTheirWay.Acks.Resolve(nil)
-	require.Equal(t, "<nil>", outcomes(root))
+	require.Equal(t, "<nil>", nodetest.Outcomes(root))
 }

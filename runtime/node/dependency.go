@@ -12,9 +12,9 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
-	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/flush"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 )
@@ -89,7 +89,7 @@ func (d *dependencies) read(keys batch.Keys) (*binding, error) {
 		for n := range rows {
 			rows[n] = -1
 		}
-		if state := dependency.relay.Of(keyAt(keys, 0)).State(); state != nil {
+		if state := dependency.relay.Of(operator.KeyAt(keys, 0)).State(); state != nil {
 			var err error
 			if bound.columns[i], rows, err = state.Read(keys); err != nil {
 				return nil, err
@@ -194,8 +194,8 @@ func nullRow(schema *arrow.Schema) []arrow.Array {
 // resolve binds a batch: rows with their states go on, others are dropped or wait.
 func (d *dependencies) resolve(ctx context.Context, input int, b *batch.Batch) {
 	for i := range d.list {
-		if state := d.list[i].relay.Of(keyAt(b.Keys, 0)).State(); state != nil && state.Await(ctx) != nil {
-			d.task.giveUp(b, ack.ErrStopped)
+		if state := d.list[i].relay.Of(operator.KeyAt(b.Keys, 0)).State(); state != nil && state.Await(ctx) != nil {
+			d.task.host.GiveUp(b, ack.ErrStopped)
 			return
 		}
 	}
@@ -208,7 +208,7 @@ func (d *dependencies) resolve(ctx context.Context, input int, b *batch.Batch) {
 	binds := true
 	for ordinal := range verdicts {
 		verdicts[ordinal] = d.judge(bound, ordinal)
-		if earlier, waits := d.parked.Last(keyAt(b.Keys, ordinal)); waits {
+		if earlier, waits := d.parked.Last(operator.KeyAt(b.Keys, ordinal)); waits {
 			verdicts[ordinal] = wait + verdict(earlier.lacks) // behind those that came earlier
 		}
 		binds = binds && verdicts[ordinal] == bind
@@ -222,16 +222,9 @@ func (d *dependencies) resolve(ctx context.Context, input int, b *batch.Batch) {
 	parts := b.Split(selections...)
 	parts[skip].Acks.Resolve(nil)
 	for lacks, part := range parts[wait:] {
-		d.park(parking{input, lacks}, d.task.withoutAbandoned(part))
+		d.park(parking{input, lacks}, d.task.host.withoutAbandoned(part))
 	}
 	d.pass(ctx, input, parts[bind], bound, keys, selections[bind])
-}
-
-func keyAt(keys batch.Keys, ordinal int) *branch.Key {
-	if len(keys.Table) == 0 {
-		return nil
-	}
-	return keys.Table[ordinal]
 }
 
 // divide lists the rows of each verdict.
@@ -255,7 +248,7 @@ func (d *dependencies) pass(ctx context.Context, input int, b *batch.Batch, boun
 	if b.Rows == 0 {
 		return
 	}
-	if keys.Row != nil && tooMany(b.Rows, d.widest(bound)) {
+	if keys.Row != nil && operator.TooMany(b.Rows, d.widest(bound)) {
 		halves := (&program.Frame{Rows: b.Rows, Selection: selected}).Halves()
 		first, rest := b.Cut(len(halves[0]))
 		d.pass(ctx, input, first, bound, keys, halves[0])
@@ -267,7 +260,7 @@ func (d *dependencies) pass(ctx context.Context, input int, b *batch.Batch, boun
 		d.fail(b, err)
 		return
 	}
-	d.task.work.consume(ctx, input, b, state)
+	d.task.work.Consume(ctx, input, b, state)
 }
 
 // widest returns an upper bound of the bytes that the states add to a row.
@@ -279,7 +272,7 @@ func (d *dependencies) widest(bound *binding) (bytes int) {
 }
 
 func (d *dependencies) fail(b *batch.Batch, err error) {
-	d.task.internal(err, b.Rows)
+	d.task.host.Internal(err, b.Rows)
 	b.Acks.Resolve(err)
 }
 
@@ -300,17 +293,17 @@ func (t *Task) wakeUp() {
 	}
 }
 
-// dependencies prepares the materialized states of a node and their schema.
-func (b *builder) dependencies(plans []revision.StateDependency) {
+// Dependencies prepares the materialized states of a node and their schema.
+func (b *Builder) Dependencies(plans []revision.StateDependency) {
 	if len(plans) == 0 {
 		return
 	}
-	b.state = &revision.Schema{}
+	b.State = &revision.Schema{}
 	d := &dependencies{task: b.task}
 	for i := range plans {
 		plan := &plans[i]
 		shape := b.env.Schema(b.env.Revision.Relays[plan.Relay].Schema)
-		b.state.Fields = append(b.state.Fields, shape.Fields...)
+		b.State.Fields = append(b.State.Fields, shape.Fields...)
 		made := dependency{relay: b.env.Relays[plan.Relay], absent: plan.Absent, waiting: new(atomic.Int64)}
 		if plan.Default != nil {
 			made.constant = b.constant(plan.Default, shape)
@@ -321,8 +314,8 @@ func (b *builder) dependencies(plans []revision.StateDependency) {
 }
 
 // constant computes the only row of a construction that reads nothing.
-func (b *builder) constant(plan *revision.Construction, shape *revision.Schema) []arrow.Array {
-	made := b.construction(plan, program.Schemas{}, program.Output(shape))
+func (b *Builder) constant(plan *revision.Construction, shape *revision.Schema) []arrow.Array {
+	made := b.Construction(plan, program.Schemas{}, program.Output(shape))
 	if made == nil {
 		return nil
 	}
@@ -331,24 +324,8 @@ func (b *builder) constant(plan *revision.Construction, shape *revision.Schema) 
 		err = fmt.Errorf("DEFAULT of a materialized state: %w", result.Errors[0].Failure)
 	}
 	if err != nil {
-		b.fault(err)
+		b.Fault(err)
 		return nil
 	}
 	return result.Columns
-}
-
-// spread returns columns of a source, which may have one row for all, for the selected rows of a frame.
-func spread(columns []arrow.Array, rows int, selected []int32) []arrow.Array {
-	if len(columns) == 0 || selected == nil || columns[0].Len() == 1 && rows != 1 {
-		return columns
-	}
-	return columnar.TakeAll(columns, selected)
-}
-
-// everyRow returns the columns of a source with one row for each of the selected ones, count together.
-func everyRow(columns []arrow.Array, rows int, selected []int32, count int) []arrow.Array {
-	if len(columns) > 0 && columns[0].Len() == 1 && rows != 1 {
-		return columnar.TakeAll(columns, make([]int32, count))
-	}
-	return columnar.TakeAll(columns, selected)
 }

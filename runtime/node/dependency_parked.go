@@ -16,9 +16,9 @@ func (d *dependencies) park(at parking, b *batch.Batch) {
 	case !d.task.in(Draining):
 		d.awaited = true
 	case d.task.in(Retaining):
-		b = d.task.withoutAwaited(b)
+		b = d.task.host.withoutAwaited(b)
 	default:
-		d.task.giveUp(b, ack.ErrStopped)
+		d.task.host.GiveUp(b, ack.ErrStopped)
 		return
 	}
 	if b.Rows == 0 {
@@ -108,7 +108,7 @@ func (d *dependencies) uncount(list []parked) []parked {
 // reject fails what waits.
 func (d *dependencies) reject(err error) {
 	for _, p := range d.release() {
-		d.task.giveUp(p.Batch, err)
+		d.task.host.GiveUp(p.Batch, err)
 	}
 }
 
@@ -145,7 +145,7 @@ func (d *dependencies) retry(ctx context.Context) {
 // resume processes rows that have waited for state.
 func (t *Task) resume(ctx context.Context, input int, b *batch.Batch) {
 	t.moves.Add(1)
-	if b = t.withoutAbandoned(b); b.Rows > 0 {
+	if b = t.host.withoutAbandoned(b); b.Rows > 0 {
 		t.process(ctx, input, b)
 	}
 }
@@ -156,6 +156,6 @@ func (d *dependencies) drop(keys []*branch.Key) {
 		return
 	}
 	for _, p := range d.take(keys) {
-		d.task.giveUp(p.Batch, ack.ErrEvicted)
+		d.task.host.GiveUp(p.Batch, ack.ErrEvicted)
 	}
 }

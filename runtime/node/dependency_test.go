@@ -12,13 +12,14 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/nodetest"
 	"nervix/runtime/relay"
 )
 
 // withState is a junction whose rows carry the amount of the state of their tenant; the state relays
 // "first" and "second" have the indexes 3 and 4.
 func withState(t *testing.T, policies ...revision.StateAbsence) *driven {
-	env, clock := benchEnvironment(t)
+	env, clock := nodetest.Environment(t)
 	for _, name := range []string{"first", "second"} {
 		env.Revision.Relays = append(env.Revision.Relays, revision.Relay{Name: name, Branch: revision.BranchContract{Branched: true}, Materialized: true})
 		made := relay.New(name, columnar.ArrowSchema(&env.Revision.Schemas[0]), 1000)
@@ -44,7 +45,7 @@ func statefulPlan(policies ...revision.StateAbsence) *revision.Processor {
 	}
 	plan.Routes = []revision.Route{{Relay: 1, Construction: revision.Construction{Registers: 1, Operations: []revision.ConstructionOperation{
 		&revision.InheritColumn{Input: 0, Output: 0},
-		&revision.AssignColumn{Output: 1, Value: revision.Block{Instructions: benchLoad(0, revision.ColumnSourceState, uint32(2*len(policies)-1), datatype.KindI64)}},
+		&revision.AssignColumn{Output: 1, Value: revision.Block{Instructions: nodetest.Load(0, revision.ColumnSourceState, uint32(2*len(policies)-1), datatype.KindI64)}},
 	}}}}
 	return plan
 }
@@ -57,7 +58,7 @@ func constantColumn(index uint32, kind datatype.Kind, step revision.Step) *revis
 
 // keep publishes state.
 func (d *driven) keep(relay int, orders ...order) {
-	d.clock.now++
+	d.clock.Time++
 	b, _ := d.batch(orders...)
 	require.NoError(d.t, d.env.Relays[relay].Publish(d.t.Context(), b))
 	d.published(relay)
@@ -68,7 +69,7 @@ func TestStateIsBoundByBranch(t *testing.T) {
 	d.keep(3, order{"a", 10}, order{"b", 20})
 	root := d.feed(0, order{"a", 1}, order{"c", 2}, order{"b", 3}, order{"a", 4})
 	require.Equal(t, []string{"a 10, b 20, a 10"}, d.published(1))
-	require.Equal(t, "<nil>, <nil>, <nil>, <nil>", outcomes(root), "the row without state was dropped")
+	require.Equal(t, "<nil>, <nil>, <nil>, <nil>", nodetest.Outcomes(root), "the row without state was dropped")
 	d.keep(3, order{"a", 11})
 	d.feed(0, order{"a", 1})
 	d.feed(0, order{"c", 1})
@@ -92,18 +93,18 @@ func TestRowsWaitForState(t *testing.T) {
 	first := d.feed(0, order{"a", 1}, order{"b", 2})
 	require.Equal(t, []string{"b 20"}, d.published(1))
 	second := d.feed(0, order{"a", 3})
-	require.Equal(t, "open, open", outcomes(first)+", "+outcomes(second))
+	require.Equal(t, "open, open", nodetest.Outcomes(first)+", "+nodetest.Outcomes(second))
 	require.True(t, d.task.Idle(), "drains do not wait for rows that wait")
 	b, _ := d.batch(order{"a", 1})
 	require.False(t, d.task.inputs[0].consumer.Inbox.Offer(b), "the branch has all that it may")
-	d.at(d.clock.now + 1)
+	d.at(d.clock.Time + 1)
 	require.Empty(t, d.published(1))
 	d.keep(3, order{"a", 10})
 	require.Len(t, d.task.notify, 1)
-	d.at(d.clock.now + 1)
+	d.at(d.clock.Time + 1)
 	require.Equal(t, []string{"a 10", "a 10"}, d.published(1))
-	require.Equal(t, "<nil>, <nil>", outcomes(first))
-	require.Equal(t, "<nil>", outcomes(second))
+	require.Equal(t, "<nil>, <nil>", nodetest.Outcomes(first))
+	require.Equal(t, "<nil>", nodetest.Outcomes(second))
 	require.True(t, d.task.inputs[0].consumer.Inbox.Offer(b))
 }
 
@@ -118,7 +119,7 @@ func TestFirstMissingStateDecides(t *testing.T) {
 		{[]revision.StateAbsence{revision.StateAbsenceDefault, revision.StateAbsenceWait}, "open"},
 	} {
 		d := withState(t, test.policies...)
-		require.Equal(t, test.want, outcomes(d.feed(0, order{"a", 1})))
+		require.Equal(t, test.want, nodetest.Outcomes(d.feed(0, order{"a", 1})))
 	}
 }
 
@@ -127,16 +128,16 @@ func TestWaitingEnds(t *testing.T) {
 	d := withState(t, revision.StateAbsenceWait)
 	both := d.feed(0, order{"a", 1}, order{"b", 1})
 	d.evict("a")
-	require.Equal(t, "open", outcomes(both))
+	require.Equal(t, "open", nodetest.Outcomes(both))
 	d.task.states.stop(ack.ErrStopped)
-	require.Equal(t, ack.ErrEvicted.Error()+", "+ack.ErrStopped.Error(), outcomes(both))
+	require.Equal(t, ack.ErrEvicted.Error()+", "+ack.ErrStopped.Error(), nodetest.Outcomes(both))
 	waiting := d.feed(0, order{"c", 1})
 	d.task.SetMode(Draining, true)
-	d.at(d.clock.now)
-	require.Equal(t, ack.ErrStopped.Error(), outcomes(waiting))
-	require.Equal(t, ack.ErrStopped.Error(), outcomes(d.feed(0, order{"c", 1})))
+	d.at(d.clock.Time)
+	require.Equal(t, ack.ErrStopped.Error(), nodetest.Outcomes(waiting))
+	require.Equal(t, ack.ErrStopped.Error(), nodetest.Outcomes(d.feed(0, order{"c", 1})))
 	d.task.SetMode(Draining, false)
-	require.Equal(t, "open", outcomes(d.feed(0, order{"c", 1})))
+	require.Equal(t, "open", nodetest.Outcomes(d.feed(0, order{"c", 1})))
 }
 
 func TestDependenciesAreStructure(t *testing.T) {
@@ -164,7 +165,7 @@ func TestWaitingKeepsOrder(t *testing.T) {
 				fed++
 				d.keep(3, order{tenant, fed})
 				states[tenant] = fed
-				d.at(d.clock.now)
+				d.at(d.clock.Time)
 				pass(tenant, waiting[tenant])
 				waiting[tenant] = 0
 			} else {
@@ -200,11 +201,11 @@ func TestStateCostsByTheRowsThatItReleases(t *testing.T) {
 		runtime.ReadMemStats(&before)
 		for _, o := range orders {
 			d.keep(3, o)
-			d.at(d.clock.now + 1)
+			d.at(d.clock.Time + 1)
 			require.Equal(t, []string{fmt.Sprint(o.tenant, " ", o.amount)}, d.published(1))
 		}
 		runtime.ReadMemStats(&after)
-		require.NotEqual(t, "open", outcomes(root))
+		require.NotEqual(t, "open", nodetest.Outcomes(root))
 		return (after.TotalAlloc - before.TotalAlloc) / uint64(branches)
 	}
 	require.Less(t, cost(4000), 2*cost(100))

@@ -9,14 +9,17 @@
 // A task may stand still for as long as a relay or a sink holds it back; Halt ends every such wait. A caller that uses
 // Call therefore brings a context that ends. Hot changes, evictions and a Mode are left for the task without a wait.
 //
-// Each kind of processor stands in the files that carry its name. It implements transform, may be timed or stateful,
-// and has one method on each visitor of revision.ProcessorOperation: processorBuilder, restorers, sideRelays and needsOf.
-// A kind without these methods does not compile. Its data structures need no task, and lie in a package below this one.
+// A task decides when, and its operation what; package operator has the contract between them. The operation publishes and
+// settles its rows through Host. Packages ingest and emit make their tasks with a Builder, and this one does not know them.
+//
+// A kind of processor implements operator.Transform, and has one method on each visitor of revision.ProcessorOperation:
+// processorBuilder, restorers, sideRelays and needsOf. A kind without these methods does not compile. The correlator lies in a
+// package of its own, as a new kind should. The others stand in the files that carry their names, with their data structures
+// in packages below this one.
 //
 // Three mechanisms span the kinds. Write-ahead state takes rows over from their sources. A barrier brings the watermark
 // to a window. A source that can admit no more hurries its rows past every flush and commit. Whatever makes a task wait tells its stopwatch.Watch; see Activity.
 //
 // The package never reads a Model, never decides placement and never builds a graph; package
-// execution installs, swaps and ends steps. Main types: Environment (what the domain lends to its
-// steps), Task, Ingestor, Emitter, State.
+// execution installs, swaps and ends steps. Main types: Task, Host, Builder, State.
 package node

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
@@ -14,10 +13,12 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
+	"nervix/runtime/node/nodetest"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
 )
 
-// order is a row of the relays "in" and "out" of benchEnvironment.
+// order is a row of the relays "in" and "out" of nodetest.Environment.
 type order struct {
 	tenant string
 	amount int64
@@ -27,18 +28,18 @@ type order struct {
 // to a relay is taken from the inbox with the same index.
 type driven struct {
 	t       *testing.T
-	env     *Environment
-	clock   *benchClock
+	env     *operator.Environment
+	clock   *nodetest.Clock
 	task    *Task
 	inboxes []*relay.Inbox
 }
 
 func drive(t *testing.T, plan *revision.Processor) *driven {
-	env, clock := benchEnvironment(t)
+	env, clock := nodetest.Environment(t)
 	return driveIn(t, env, clock, plan)
 }
 
-func driveIn(t *testing.T, env *Environment, clock *benchClock, plan *revision.Processor) *driven {
+func driveIn(t *testing.T, env *operator.Environment, clock *nodetest.Clock, plan *revision.Processor) *driven {
 	d := &driven{t: t, env: env, clock: clock}
 	for _, r := range env.Relays {
 		inbox := relay.NewInbox(func() int { return 1000 }, make(chan struct{}, 1))
@@ -63,12 +64,12 @@ func (d *driven) batch(orders ...order) (*batch.Batch, *ack.Root) {
 	for i, o := range orders {
 		tenants.Append(o.tenant)
 		amounts.Append(o.amount)
-		times[i] = d.clock.now
+		times[i] = d.clock.Time
 	}
 	columns := []arrow.Array{tenants.NewArray(), amounts.NewArray()}
 	root := ack.NewRoot(len(orders), d.env.Tracker)
 	b := &batch.Batch{Schema: d.env.Relays[0].Schema, Columns: columns, Rows: len(orders), Low: times, High: times, Acks: ack.Records(root)}
-	b.Keys.Table, b.Keys.Row, _ = d.env.Branches[0].Assign(columns[:1], len(orders), d.clock.now)
+	b.Keys.Table, b.Keys.Row, _ = d.env.Branches[0].Assign(columns[:1], len(orders), d.clock.Time)
 	return b, root
 }
 
@@ -82,7 +83,7 @@ func (d *driven) feed(input int, orders ...order) *ack.Root {
 
 // at sets the clock and lets the task do what is due.
 func (d *driven) at(now int64) {
-	d.clock.now = now
+	d.clock.Time = now
 	d.task.wake(d.t.Context())
 	d.task.wake(d.t.Context()) // for what a barrier has shown
 	d.task.measure()
@@ -106,20 +107,6 @@ func rowsText(b *batch.Batch) string {
 			cells = append(cells, column.ValueStr(row))
 		}
 		text = append(text, strings.Join(cells, " "))
-	}
-	return strings.Join(text, ", ")
-}
-
-// outcomes tells what became of a record.
-func outcomes(root *ack.Root) string {
-	select {
-	case <-root.Done():
-	default:
-		return "open"
-	}
-	var text []string
-	for i := range root.Len() {
-		text = append(text, fmt.Sprint(root.Err(i)))
 	}
 	return strings.Join(text, ", ")
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/memory"
+	"github.com/google/uuid"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
@@ -16,6 +17,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
@@ -25,21 +27,21 @@ import (
 // errorSchema is the shape of the ERROR source of error routes.
 var errorSchema = shape.ErrorRecord()
 
-// failedRow is one row that a route could not process.
-type failedRow struct {
-	row       int32 // in the frame that the error route reads its input from
-	code      string
-	operation string
-	index     int32 // -1 for none
-	fields    []string
-	cause     error
-	share     ack.Share
-	// final tells that the row would fail on every delivery, whatever the class of its cause.
-	final bool
+// FailedRow is one row that a route could not process.
+type FailedRow struct {
+	Row       int32 // in the frame that the error route reads its input from
+	Code      string
+	Operation string
+	Index     int32 // -1 for none
+	Fields    []string
+	Cause     error
+	Share     ack.Share
+	// Final tells that the row would fail on every delivery, whatever the class of its cause.
+	Final bool
 }
 
 // detail is the text of the failure: where in the node it happened, its code and its cause.
-func (f *failedRow) detail() string { return detail(f.operation, f.cause) }
+func (f *FailedRow) detail() string { return detail(f.Operation, f.Cause) }
 
 func detail(operation string, cause error) string {
 	if typed, is := errors.AsType[failure.Failure](cause); is {
@@ -48,8 +50,8 @@ func detail(operation string, cause error) string {
 	return operation + " error: " + cause.Error()
 }
 
-// errorRoute applies a route's ON MESSAGE ERROR policy.
-type errorRoute struct {
+// ErrorRoute applies a route's ON MESSAGE ERROR policy.
+type ErrorRoute struct {
 	task   *Task
 	policy *revision.ErrorPolicy
 	target string // relay of the failing route, for reports
@@ -58,8 +60,18 @@ type errorRoute struct {
 	send *output
 }
 
+// Sends reports whether the policy builds error records.
+func (e *ErrorRoute) Sends() bool { return e.send != nil }
+
+// SetFlush gives the error records the new flush policy of their route.
+func (e *ErrorRoute) SetFlush(policy revision.Flush) {
+	if e.send != nil {
+		e.send.buffer.SetPolicy(policy)
+	}
+}
+
 // destination is the relay of the error records; nil when there are none.
-func (e *errorRoute) destination() *relay.Relay {
+func (e *ErrorRoute) destination() *relay.Relay {
 	if e.send == nil {
 		return nil
 	}
@@ -67,65 +79,65 @@ func (e *errorRoute) destination() *relay.Relay {
 }
 
 // readsInput reports whether the error records need the input of a row.
-func (e *errorRoute) readsInput() bool {
+func (e *ErrorRoute) readsInput() bool {
 	return e.send != nil && e.send.construct.Reads(revision.ColumnSourceInput)
 }
 
 // lacksInput names the rows if they were made without one input row; it is empty otherwise.
-func (r *rows) lacksInput() string {
+func lacksInput(r *operator.Rows) string {
 	switch {
-	case r.frame.Aggregate != nil:
+	case r.Frame.Aggregate != nil:
 		return "a finished window"
-	case r.frame.Generated != nil && r.frame.Input == nil:
+	case r.Frame.Generated != nil && r.Frame.Input == nil:
 		return "a row without a source token"
 	}
 	return ""
 }
 
-// handle settles the rows that failed in a program.
-func (e *errorRoute) handle(ctx context.Context, r *rows, result *program.Result) {
+// Handle settles the rows that failed in a program.
+func (e *ErrorRoute) Handle(ctx context.Context, r *operator.Rows, result *program.Result) {
 	if len(result.Errors) == 0 {
 		return
 	}
-	e.apply(ctx, r, failedRows(r, result), result.Partial)
+	e.Apply(ctx, r, failedRows(r, result), result.Partial)
 }
 
 // failedRows takes the rows that failed in a program, with their shares, out of the frame.
-func failedRows(r *rows, result *program.Result) []failedRow {
-	failed := make([]failedRow, len(result.Errors))
+func failedRows(r *operator.Rows, result *program.Result) []FailedRow {
+	failed := make([]FailedRow, len(result.Errors))
 	for i := range result.Errors {
 		rowError := &result.Errors[i]
-		failed[i] = failedRow{
-			row: rowError.Row, code: rowError.Code(), operation: rowError.Operation.String(), index: rowError.Index,
-			fields: rowError.Fields, cause: rowError.Failure, share: r.acks.Remove(int(rowError.Row)),
+		failed[i] = FailedRow{
+			Row: rowError.Row, Code: rowError.Code(), Operation: rowError.Operation.String(), Index: rowError.Index,
+			Fields: rowError.Fields, Cause: rowError.Failure, Share: r.Acks.Remove(int(rowError.Row)),
 		}
 	}
 	return failed
 }
 
-// rowsOf lists the rows of failures.
-func rowsOf(failed []failedRow) []int32 {
+// RowsOf lists the rows of failures.
+func RowsOf(failed []FailedRow) []int32 {
 	list := make([]int32, len(failed))
 	for i := range failed {
-		list[i] = failed[i].row
+		list[i] = failed[i].Row
 	}
 	return list
 }
 
-// apply settles failed rows by the policy. partial holds their unfinished outputs, in order; nil
+// Apply settles failed rows by the policy. partial holds their unfinished outputs, in order; nil
 // when there are none.
-func (e *errorRoute) apply(ctx context.Context, r *rows, failed []failedRow, partial []arrow.Array) {
+func (e *ErrorRoute) Apply(ctx context.Context, r *operator.Rows, failed []FailedRow, partial []arrow.Array) {
 	e.count.add(failed)
 	e.task.messageErrors.Add(uint64(len(failed)))
 	switch e.policy.Action {
 	case revision.ErrorActionIgnore:
 		for i := range failed {
-			failed[i].share.Resolve(nil)
+			failed[i].Share.Resolve(nil)
 		}
 	case revision.ErrorActionLog:
 		for i := range failed {
 			e.log(&failed[i], reference(), failed[i].detail())
-			failed[i].share.Resolve(failed[i].outcome())
+			failed[i].Share.Resolve(failed[i].outcome())
 		}
 	case revision.ErrorActionSend:
 		e.route(ctx, r, failed, partial)
@@ -133,18 +145,18 @@ func (e *errorRoute) apply(ctx context.Context, r *rows, failed []failedRow, par
 }
 
 // log reports a failed row.
-func (e *errorRoute) log(f *failedRow, reference, text string) {
-	e.task.report(report.Warning, report.Event{
-		Kind: report.MessageError, Relay: e.target, Code: report.CodeOf(f.cause), Cause: f.cause, Reference: reference, Message: text, Rows: 1,
+func (e *ErrorRoute) log(f *FailedRow, reference, text string) {
+	e.task.host.report(report.Warning, report.Event{
+		Kind: report.MessageError, Relay: e.target, Code: report.CodeOf(f.Cause), Cause: f.Cause, Reference: reference, Message: text, Rows: 1,
 	})
 }
 
 // outcome is the acknowledgement of a row whose failure was reported.
-func (f *failedRow) outcome() error {
-	if f.final {
+func (f *FailedRow) outcome() error {
+	if f.Final {
 		return nil
 	}
-	return unlessFinal(f.cause)
+	return unlessFinal(f.Cause)
 }
 
 // unlessFinal returns the acknowledgement of a row whose failure was reported. A row that fails by its own
@@ -158,12 +170,12 @@ func unlessFinal(cause error) error {
 
 // route builds error records. A record that cannot be built is logged and counted; it never enters the same
 // policy again.
-func (e *errorRoute) route(ctx context.Context, r *rows, failed []failedRow, partial []arrow.Array) {
-	if lacking := r.lacksInput(); lacking != "" && e.readsInput() {
+func (e *ErrorRoute) route(ctx context.Context, r *operator.Rows, failed []FailedRow, partial []arrow.Array) {
+	if lacking := lacksInput(r); lacking != "" && e.readsInput() {
 		for i := range failed {
 			e.log(&failed[i], reference(), failed[i].detail()+"; its error record reads input, which "+lacking+" does not have")
-			e.task.countUnbuilt(failed[i].share, failed[i].outcome())
-			failed[i].share.Resolve(failed[i].outcome())
+			e.task.host.countUnbuilt(failed[i].Share, failed[i].outcome())
+			failed[i].Share.Resolve(failed[i].outcome())
 		}
 		return
 	}
@@ -171,58 +183,58 @@ func (e *errorRoute) route(ctx context.Context, r *rows, failed []failedRow, par
 	references := make([]string, len(failed))
 	shares := make([]ack.Share, len(failed))
 	for i := range failed {
-		selected[i], shares[i], references[i] = failed[i].row, failed[i].share, reference()
+		selected[i], shares[i], references[i] = failed[i].Row, failed[i].Share, reference()
 	}
-	records := &rows{low: batch.Pick(r.low, selected), high: batch.Pick(r.high, selected), keys: r.keys.Take(selected), acks: ack.Shares(shares)}
+	records := &operator.Rows{Low: batch.Pick(r.Low, selected), High: batch.Pick(r.High, selected), Keys: r.Keys.Take(selected), Acks: ack.Shares(shares)}
 	if e.task.redates() {
-		records.low = slices.Repeat([]int64{r.frame.Now}, len(failed))
-		records.high = records.low
+		records.Low = slices.Repeat([]int64{r.Frame.Now}, len(failed))
+		records.High = records.Low
 	}
-	records.marks = batch.TakeMarks(r.marks, selected)
-	for i, mark := range records.marks {
+	records.Marks = batch.TakeMarks(r.Marks, selected)
+	for i, mark := range records.Marks {
 		if mark != watermark.Undated {
-			records.marks[i] = watermark.None // what has made a row late does not make its error record so
+			records.Marks[i] = watermark.None // what has made a row late does not make its error record so
 		}
 	}
-	records.frame.Rows, records.frame.Now = len(failed), r.frame.Now
-	records.frame.Input = columnar.TakeAll(r.frame.Input, selected)
-	records.frame.Headers = r.frame.Headers.Take(selected)
-	records.frame.Branch = spread(r.frame.Branch, r.frame.Rows, selected)
-	records.frame.Left = spread(r.frame.Left, r.frame.Rows, selected)
-	records.frame.Right = spread(r.frame.Right, r.frame.Rows, selected)
-	records.frame.State = spread(r.frame.State, r.frame.Rows, selected)
-	records.frame.Error = errorColumns(report.Name(e.task.identity), e.task.env.Wall.Now(), failed, references)
-	records.frame.PartialOutput = partial
+	records.Frame.Rows, records.Frame.Now = len(failed), r.Frame.Now
+	records.Frame.Input = columnar.TakeAll(r.Frame.Input, selected)
+	records.Frame.Headers = r.Frame.Headers.Take(selected)
+	records.Frame.Branch = operator.Spread(r.Frame.Branch, r.Frame.Rows, selected)
+	records.Frame.Left = operator.Spread(r.Frame.Left, r.Frame.Rows, selected)
+	records.Frame.Right = operator.Spread(r.Frame.Right, r.Frame.Rows, selected)
+	records.Frame.State = operator.Spread(r.Frame.State, r.Frame.Rows, selected)
+	records.Frame.Error = errorColumns(report.Name(e.task.identity), e.task.env.Wall.Now(), failed, references)
+	records.Frame.PartialOutput = partial
 	if partial == nil {
-		records.frame.PartialOutput = e.noPartial(len(failed))
+		records.Frame.PartialOutput = e.noPartial(len(failed))
 	}
 	e.build(ctx, records, failed, references)
 }
 
 // build constructs and sends the error record of each failed row.
-func (e *errorRoute) build(ctx context.Context, records *rows, failed []failedRow, references []string) {
-	result, err := e.send.construct.Run(&e.task.machine, &records.frame)
+func (e *ErrorRoute) build(ctx context.Context, records *operator.Rows, failed []FailedRow, references []string) {
+	result, err := e.send.construct.Run(&e.task.machine, &records.Frame)
 	if err != nil {
-		for _, part := range e.task.halves(records, err) {
+		for _, part := range e.task.host.Halves(records, err) {
 			e.build(ctx, part, failed, references)
-			failed, references = failed[part.frame.Rows:], references[part.frame.Rows:]
+			failed, references = failed[part.Frame.Rows:], references[part.Frame.Rows:]
 		}
 		return
 	}
 	for i := range result.Errors {
 		broken := &result.Errors[i]
-		records.acks.Remove(int(broken.Row))
+		records.Acks.Remove(int(broken.Row))
 		f := &failed[broken.Row]
 		e.log(f, references[broken.Row], f.detail()+"; its error record: "+detail(broken.Operation.String(), broken.Failure))
 		outcome := cmp.Or(f.outcome(), unlessFinal(broken.Failure))
-		e.task.countUnbuilt(f.share, outcome)
-		f.share.Resolve(outcome)
+		e.task.host.countUnbuilt(f.Share, outcome)
+		f.Share.Resolve(outcome)
 	}
-	e.send.add(ctx, records.gather(e.send.target.Schema, result.Columns, result.Selected))
+	e.send.Add(ctx, records.Gather(e.send.target.Schema, result.Columns, result.Selected))
 }
 
 // noPartial returns the partial output of rows that failed before their output was begun.
-func (e *errorRoute) noPartial(count int) []arrow.Array {
+func (e *ErrorRoute) noPartial(count int) []arrow.Array {
 	schema := e.send.partial
 	if schema == nil {
 		return nil
@@ -234,8 +246,17 @@ func (e *errorRoute) noPartial(count int) []arrow.Array {
 	return columns
 }
 
+// ErrorColumns returns the columns of shape.ErrorRecord for rows that have failed before any route.
+func (h *Host) ErrorColumns(failed []FailedRow) []arrow.Array {
+	references := make([]string, len(failed))
+	for i := range references {
+		references[i] = reference()
+	}
+	return errorColumns(report.Name(h.identity), h.env.Wall.Now(), failed, references)
+}
+
 // errorColumns returns the ERROR source of failed rows; node names the failing one.
-func errorColumns(node string, at int64, failed []failedRow, references []string) []arrow.Array {
+func errorColumns(node string, at int64, failed []FailedRow, references []string) []arrow.Array {
 	var text [4]*array.StringBuilder
 	for i := range text {
 		text[i] = array.NewStringBuilder(memory.DefaultAllocator)
@@ -246,16 +267,16 @@ func errorColumns(node string, at int64, failed []failedRow, references []string
 	occurred := array.NewTimestampBuilder(memory.DefaultAllocator, columnar.Timestamp)
 	for i := range failed {
 		f := &failed[i]
-		for column, value := range [4]string{references[i], f.code, node + " " + f.detail(), f.operation} {
+		for column, value := range [4]string{references[i], f.Code, node + " " + f.detail(), f.Operation} {
 			text[column].Append(value)
 		}
-		if f.index < 0 {
+		if f.Index < 0 {
 			index.AppendNull()
 		} else {
-			index.Append(uint32(f.index))
+			index.Append(uint32(f.Index))
 		}
 		fields.Append(true)
-		paths.AppendValues(f.fields, nil)
+		paths.AppendValues(f.Fields, nil)
 		occurred.Append(arrow.Timestamp(at))
 	}
 	return []arrow.Array{
@@ -266,14 +287,33 @@ func errorColumns(node string, at int64, failed []failedRow, references []string
 	}
 }
 
-// logRow handles a row error that is not bound to a route, such as one of a source predicate: it
+// LogRow handles a row error that is not bound to a route, such as one of a source predicate: it
 // is reported and settled.
-func (t *Task) logRow(failed *program.RowError, share ack.Share) {
-	t.messageErrors.Add(1)
-	t.unrouted.of(failed.Operation.String()).Inc()
-	t.report(report.Warning, report.Event{
+func (h *Host) LogRow(failed *program.RowError, share ack.Share) {
+	h.messageErrors.Add(1)
+	h.unrouted.of(failed.Operation.String()).Inc()
+	h.report(report.Warning, report.Event{
 		Kind: report.MessageError, Code: report.CodeOf(failed.Failure), Cause: failed.Failure, Reference: reference(),
 		Message: detail(failed.Operation.String(), failed.Failure), Rows: 1,
 	})
 	share.Resolve(unlessFinal(failed.Failure))
+}
+
+// reference makes the identity of one message error.
+func reference() string {
+	id, err := uuid.NewV7()
+	if err != nil {
+		// Without random bytes nothing in the process could go on; uuid.New would end it too.
+		return uuid.Nil.String()
+	}
+	return id.String()
+}
+
+// textOf returns the text of an error that may be shown: typed failures are free of payload
+// values; the text of any other error is the connector's own.
+func textOf(err error) string {
+	if typed, is := errors.AsType[failure.Failure](err); is {
+		return typed.Error()
+	}
+	return err.Error()
 }

@@ -10,6 +10,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/node/timers"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
@@ -19,7 +20,7 @@ import (
 // domain time that begin when the branch first has state. Rounds
 // that were missed are not made up for.
 type generator struct {
-	noHooks
+	operator.NoHooks
 	task     *Task
 	source   *relay.Relay
 	interval int64
@@ -39,29 +40,29 @@ type round struct {
 	key *branch.Key
 }
 
-func (b *processorBuilder) VisitGenerator(plan *revision.Generator) transform {
+func (b *processorBuilder) VisitGenerator(plan *revision.Generator) operator.Transform {
 	b.inputSide()
 	return &generator{
 		task: b.task, source: b.env.Relays[b.plan.States[0].Relay], interval: plan.Interval, byKey: map[*branch.Key]*round{}, leave: func() {},
-		keySchema: b.derivedRoutes(program.Schemas{Branch: b.key, State: b.state}),
+		keySchema: b.DerivedRoutes(program.Schemas{Branch: b.key, State: b.State}),
 	}
 }
 
-func (restorers) VisitGenerator(*revision.Generator) restoredTransform { return nil }
-func (sideRelays) VisitGenerator(*revision.Generator) []uint32         { return nil }
+func (restorers) VisitGenerator(*revision.Generator) operator.RestoredTransform { return nil }
+func (sideRelays) VisitGenerator(*revision.Generator) []uint32                  { return nil }
 
-func (g *generator) sameAs(next transform) bool {
+func (g *generator) SameAs(next operator.Transform) bool {
 	other, same := next.(*generator)
 	return same && g.interval == other.interval
 }
 
-func (g *generator) adopt(next transform) { g.keySchema = next.(*generator).keySchema }
+func (g *generator) Adopt(next operator.Transform) { g.keySchema = next.(*generator).keySchema }
 
-// process is never called: a generator has no inputs.
-func (g *generator) process(context.Context, *rows) {}
+// Process is never called: a generator has no inputs.
+func (g *generator) Process(context.Context, *operator.Rows) {}
 
-// deadline lets new branches begin at once.
-func (g *generator) deadline() (int64, bool) {
+// Deadline lets new branches begin at once.
+func (g *generator) Deadline() (int64, bool) {
 	switch {
 	case g.flushes.Load():
 		return 0, true
@@ -80,9 +81,9 @@ func (g *generator) deadline() (int64, bool) {
 	return g.rounds.Next()
 }
 
-// tick evaluates the branches whose round has come, all as one batch. The first one begins the cadence of
+// Tick evaluates the branches whose round has come, all as one batch. The first one begins the cadence of
 // the flushes.
-func (g *generator) tick(ctx context.Context, now int64) bool {
+func (g *generator) Tick(ctx context.Context, now int64) bool {
 	if g.flushes.CompareAndSwap(true, false) {
 		g.task.flushRoutes(ctx)
 		return false
@@ -109,7 +110,7 @@ func (g *generator) tick(ctx context.Context, now int64) bool {
 func (g *generator) generate(ctx context.Context, keys batch.Keys, now int64) {
 	columns, found, err := g.source.State().Read(keys)
 	if err != nil {
-		g.task.internal(err, len(keys.Table))
+		g.task.host.Internal(err, len(keys.Table))
 		return
 	}
 	// A branch may have ended a moment ago.
@@ -132,16 +133,16 @@ func (g *generator) generate(ctx context.Context, keys batch.Keys, now int64) {
 	for i := range times {
 		times[i] = now
 	}
-	r := &rows{low: times, high: times, keys: keys, acks: ack.Uniform(ack.NewRoot(1, g.task.env.Tracker), count)}
-	r.frame.Rows, r.frame.Now = count, now
-	r.frame.State = columnar.TakeAll(columns, batch.Pick(found, present))
+	r := &operator.Rows{Low: times, High: times, Keys: keys, Acks: ack.Uniform(ack.NewRoot(1, g.task.env.Tracker), count)}
+	r.Frame.Rows, r.Frame.Now = count, now
+	r.Frame.State = columnar.TakeAll(columns, batch.Pick(found, present))
 	if g.keySchema != nil {
-		r.frame.Branch = branchColumns(g.keySchema, keys, count)
+		r.Frame.Branch = operator.BranchColumns(g.keySchema, keys, count)
 	}
-	g.task.fanOut(ctx, r)
+	g.task.host.FanOut(ctx, r)
 }
 
-func (g *generator) drop(keys []*branch.Key) {
+func (g *generator) Drop(keys []*branch.Key) {
 	for _, key := range keys {
 		if ended := g.byKey[key]; ended != nil {
 			g.rounds.Disarm(ended)
@@ -150,9 +151,9 @@ func (g *generator) drop(keys []*branch.Key) {
 	}
 }
 
-func (g *generator) start() { g.leave = g.task.env.Budget.Enlist(g) }
+func (g *generator) Start() { g.leave = g.task.env.Budget.Enlist(g) }
 
-func (g *generator) stop(error) {
+func (g *generator) Stop(error) {
 	g.leave()
 	if g.watch != nil {
 		g.watch.End()

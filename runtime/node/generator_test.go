@@ -15,6 +15,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
+	"nervix/runtime/node/nodetest"
 )
 
 // generating makes orders from the state of relay 3 every 100.
@@ -29,7 +30,7 @@ func (d *driven) generate(flushes *revision.Flush) {
 	plan := statefulPlan(revision.StateAbsenceSkip)
 	plan.Inputs, plan.Operation = nil, &revision.Generator{Interval: 100}
 	plan.Routes[0].Construction.Operations[0] = &revision.AssignColumn{Output: 0, Value: revision.Block{
-		Instructions: benchLoad(0, revision.ColumnSourceBranch, 0, datatype.KindString), Result: 0,
+		Instructions: nodetest.Load(0, revision.ColumnSourceBranch, 0, datatype.KindString), Result: 0,
 	}}
 	plan.Routes[0].Construction.Operations[1].(*revision.AssignColumn).Value.Instructions[0].Register = 1
 	plan.Routes[0].Construction.Operations[1].(*revision.AssignColumn).Value.Result = 1
@@ -37,7 +38,7 @@ func (d *driven) generate(flushes *revision.Flush) {
 	plan.Routes[0].Flush = flushes
 	d.task = d.prepare(plan)
 	made := d.task
-	d.t.Cleanup(func() { made.work.stop(ack.ErrStopped) })
+	d.t.Cleanup(func() { made.work.Stop(ack.ErrStopped) })
 }
 
 // The first round comes with the state, the next ones at multiples of the interval with the latest

@@ -18,6 +18,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
 	"nervix/runtime/guest"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/node/wasm"
 	"nervix/runtime/program"
 )
@@ -27,7 +28,7 @@ import (
 // Nothing of a callback takes effect before all of its output is valid and its save is taken. Any failure closes the
 // instance, fails the rows that it held, and leaves the branch with its last save.
 type guestProcessor struct {
-	noHooks
+	operator.NoHooks
 	task    *Task
 	plan    *revision.Guest // as it was built, without later resets
 	program *guest.Program
@@ -68,7 +69,7 @@ const (
 	firstPatience, provenFactor = 100_000_000, 4
 )
 
-func (b *processorBuilder) VisitGuest(plan *revision.Guest) transform {
+func (b *processorBuilder) VisitGuest(plan *revision.Guest) operator.Transform {
 	g := &guestProcessor{
 		task: b.task, plan: plan, set: wasm.NewSet(), resets: plan.Resets, rules: wasm.Rules{Input: b.input.Fields},
 		emitted: make([][]*batch.Batch, len(b.plan.Routes)), patience: firstPatience,
@@ -104,7 +105,7 @@ func (b *processorBuilder) VisitGuest(plan *revision.Guest) transform {
 
 func (sideRelays) VisitGuest(*revision.Guest) []uint32 { return nil }
 
-func (g *guestProcessor) sameAs(next transform) bool {
+func (g *guestProcessor) SameAs(next operator.Transform) bool {
 	other, same := next.(*guestProcessor)
 	if !same {
 		return false
@@ -114,12 +115,12 @@ func (g *guestProcessor) sameAs(next transform) bool {
 	return before.Equal(&after)
 }
 
-func (g *guestProcessor) adopt(next transform) {
+func (g *guestProcessor) Adopt(next operator.Transform) {
 	other := next.(*guestProcessor)
 	g.keySchema, g.rules.Routes, g.resets = other.keySchema, other.rules.Routes, other.resets
 }
 
-func (g *guestProcessor) start() {
+func (g *guestProcessor) Start() {
 	g.confirmed.Store(g.set.Applied)
 	g.measures.set.Store(g.set)
 	g.showSaves(g.set.SaveBytes())
@@ -130,11 +131,11 @@ func (g *guestProcessor) showSaves(bytes int64) {
 	g.measures.savesShown.Add(float64(bytes - g.measures.saves.Swap(bytes)))
 }
 
-func (g *guestProcessor) process(ctx context.Context, r *rows) {
+func (g *guestProcessor) Process(ctx context.Context, r *operator.Rows) {
 	g.applyResets(ctx)
-	waiting := r.frame.Selection
+	waiting := r.Frame.Selection
 	if waiting == nil {
-		waiting = make([]int32, r.frame.Rows)
+		waiting = make([]int32, r.Frame.Rows)
 		for row := range waiting {
 			waiting[row] = int32(row)
 		}
@@ -143,11 +144,11 @@ func (g *guestProcessor) process(ctx context.Context, r *rows) {
 	for len(waiting) > 0 {
 		var fresh []int32
 		if fresh, waiting = g.sift(r, waiting); len(fresh) == 0 {
-			g.awaitWrite(r.acks.Copy(waiting), len(waiting))
+			g.awaitWrite(r.Acks.Copy(waiting), len(waiting))
 			break
 		}
-		r.frame.Selection = fresh
-		for _, selected := range byBranch(r) {
+		r.Frame.Selection = fresh
+		for _, selected := range operator.ByBranch(r) {
 			g.feed(ctx, r, selected)
 		}
 	}
@@ -156,23 +157,23 @@ func (g *guestProcessor) process(ctx context.Context, r *rows) {
 
 // sift tells the rows that the state has not seen from those that it has. It notes the positions of the first, and settles
 // rows that must not reach the guest.
-func (g *guestProcessor) sift(r *rows, selected []int32) (fresh, repeated []int32) {
-	if r.acks.Unobserved() {
+func (g *guestProcessor) sift(r *operator.Rows, selected []int32) (fresh, repeated []int32) {
+	if r.Acks.Unobserved() {
 		return selected, nil
 	}
 	c := g.task.writeAhead
 	c.seen.BeginBatch()
 	fresh = make([]int32, 0, len(selected))
 	// A row whose branch has lost its save in the meantime would get a result of an empty state, and count for no later one.
-	evicted := g.set.Acknowledged && slices.ContainsFunc(r.keys.Table, (*branch.Key).Evicted)
+	evicted := g.set.Acknowledged && slices.ContainsFunc(r.Keys.Table, (*branch.Key).Evicted)
 	for _, row := range selected {
-		switch share := r.acks.Row(int(row)); {
+		switch share := r.Acks.Row(int(row)); {
 		case !share.Awaited():
 			fresh = append(fresh, row)
 		case dismiss(share):
 		case c.failed != nil:
 			share.Resolve(c.failed)
-		case evicted && r.keys.Key(int(row)).Evicted() && g.set.Find(r.keys.Key(int(row))) == nil:
+		case evicted && r.Keys.Key(int(row)).Evicted() && g.set.Find(r.Keys.Key(int(row))) == nil:
 			share.Resolve(ack.ErrEvicted)
 		case c.seen.Add(share.Position()):
 			fresh = append(fresh, row)
@@ -192,14 +193,14 @@ func (g *guestProcessor) awaitWrite(shares ack.Set, rows int) {
 }
 
 // feed gives rows of one branch to its guest, in messages of a bounded size.
-func (g *guestProcessor) feed(ctx context.Context, r *rows, selected []int32) {
+func (g *guestProcessor) feed(ctx context.Context, r *operator.Rows, selected []int32) {
 	if len(selected) == 0 {
 		return
 	}
-	input := &batch.Batch{Columns: r.frame.Input, Rows: len(selected), Low: r.low, High: r.high, Marks: r.marks, Acks: r.acks.Copy(selected)}
-	if len(selected) < r.frame.Rows {
-		input.Columns, input.Marks = columnar.TakeAll(r.frame.Input, selected), batch.TakeMarks(r.marks, selected)
-		input.Low, input.High = batch.TakeTimes(r.low, r.high, selected)
+	input := &batch.Batch{Columns: r.Frame.Input, Rows: len(selected), Low: r.Low, High: r.High, Marks: r.Marks, Acks: r.Acks.Copy(selected)}
+	if len(selected) < r.Frame.Rows {
+		input.Columns, input.Marks = columnar.TakeAll(r.Frame.Input, selected), batch.TakeMarks(r.Marks, selected)
+		input.Low, input.High = batch.TakeTimes(r.Low, r.High, selected)
 	}
 	if parts := (int(columnar.Bytes(input.Columns)) + sidecarBytes*len(selected)) / messageBytes; parts > 0 && len(selected) > 1 {
 		for size := max(1, len(selected)/(parts+1)); len(selected) > 0; selected = selected[min(size, len(selected)):] {
@@ -207,8 +208,8 @@ func (g *guestProcessor) feed(ctx context.Context, r *rows, selected []int32) {
 		}
 		return
 	}
-	b := g.set.Branch(r.keys.Key(int(selected[0])))
-	g.callback(ctx, b, r.frame.Now, input, func(i *guest.Instance, in *wasm.Input) ([][]byte, error) {
+	b := g.set.Branch(r.Keys.Key(int(selected[0])))
+	g.callback(ctx, b, r.Frame.Now, input, func(i *guest.Instance, in *wasm.Input) ([][]byte, error) {
 		return i.Process(&g.turn, in.Columns, in.Rows, in.First)
 	})
 }
@@ -316,7 +317,7 @@ func (g *guestProcessor) close(b *wasm.Branch) {
 	g.set.Update(b)
 }
 
-func (g *guestProcessor) deadline() (int64, bool) {
+func (g *guestProcessor) Deadline() (int64, bool) {
 	if g.patience == 0 && g.task.in(Ending) {
 		return 0, false // a timer that was cut short is still due
 	}
@@ -330,7 +331,7 @@ func (g *guestProcessor) deadline() (int64, bool) {
 // runsOut reports whether the input of a replay has ended. The timers that are set then still fire, but no later ones.
 func (g *guestProcessor) runsOut() bool { return g.task.env.Replayed && g.task.in(Suspended) }
 
-func (g *guestProcessor) tick(ctx context.Context, now int64) (more bool) {
+func (g *guestProcessor) Tick(ctx context.Context, now int64) (more bool) {
 	g.applyResets(ctx)
 	for b := g.set.Due(now); b != nil && ctx.Err() == nil; b = g.set.Due(now) {
 		if len(b.Timers) == 0 {
@@ -396,9 +397,9 @@ func (g *guestProcessor) flushAll(ctx context.Context) {
 	}
 }
 
-// flush asks the guests for what they hold back. Rows that they keep all the same must not hold up a drain, so their
+// Flush asks the guests for what they hold back. Rows that they keep all the same must not hold up a drain, so their
 // sources are told to deliver them again.
-func (g *guestProcessor) flush(ctx context.Context) {
+func (g *guestProcessor) Flush(ctx context.Context) {
 	g.task.changeState(ctx, func() {
 		g.applyResets(ctx)
 		g.flushAll(ctx)
@@ -411,7 +412,7 @@ func (g *guestProcessor) flush(ctx context.Context) {
 	})
 }
 
-func (g *guestProcessor) drop(keys []*branch.Key) {
+func (g *guestProcessor) Drop(keys []*branch.Key) {
 	for _, key := range keys {
 		if b := g.set.Find(key); b != nil {
 			g.end(b, ack.ErrEvicted)
@@ -421,7 +422,7 @@ func (g *guestProcessor) drop(keys []*branch.Key) {
 	g.showSaves(g.set.SaveBytes())
 }
 
-func (g *guestProcessor) stop(err error) {
+func (g *guestProcessor) Stop(err error) {
 	for _, b := range g.set.All() {
 		g.end(b, err)
 	}

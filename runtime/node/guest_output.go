@@ -13,6 +13,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/node/wasm"
 	"nervix/runtime/report"
 )
@@ -127,23 +128,23 @@ func (g *guestProcessor) settle(in, latest *wasm.Input, passes bool) {
 // refuse gives message errors to the policy of their route.
 func (g *guestProcessor) refuse(ctx context.Context, v wasm.Verdict, keys batch.Keys, passes bool) {
 	cause := &failure.GuestRefusal{Reason: g.program.Text(v.Reason)}
-	failed := make([]failedRow, len(v.Rows.Rows))
+	failed := make([]FailedRow, len(v.Rows.Rows))
 	for i, row := range v.Rows.Rows {
-		if failed[i] = (failedRow{row: row, code: "external", operation: "wasm", index: -1, cause: cause}); passes {
-			failed[i].share = v.Input.Acks.Row(int(row))
-			failed[i].share.Fork(1)
+		if failed[i] = (FailedRow{Row: row, Code: "external", Operation: "wasm", Index: -1, Cause: cause}); passes {
+			failed[i].Share = v.Input.Acks.Row(int(row))
+			failed[i].Share.Fork(1)
 		}
 	}
-	r := &rows{low: v.Input.Low, high: v.Input.High, marks: v.Input.Marks, keys: keys}
-	r.frame.Rows, r.frame.Input = v.Input.Rows, v.Input.Columns
+	r := &operator.Rows{Low: v.Input.Low, High: v.Input.High, Marks: v.Input.Marks, Keys: keys}
+	r.Frame.Rows, r.Frame.Input = v.Input.Rows, v.Input.Columns
 	if err := g.bind(r); err != nil {
-		g.task.internal(err, len(failed))
+		g.task.host.Internal(err, len(failed))
 		for i := range failed {
-			failed[i].share.Resolve(err)
+			failed[i].Share.Resolve(err)
 		}
 		return
 	}
-	g.task.outputs[v.Route].failed.apply(ctx, r, failed, nil)
+	g.task.outputs[v.Route].failed.Apply(ctx, r, failed, nil)
 }
 
 // retry fails rows for which the guest has asked that.
@@ -169,7 +170,7 @@ func (g *guestProcessor) tell(severity report.Severity, err error, rows, lost in
 		report.CountLost(g.task.env.Metrics, metric.LossFailed, lost)
 		event.Message += fmt.Sprintf("; %d row(s) that no source delivers again are lost", lost)
 	}
-	g.task.report(severity, event)
+	g.task.host.report(severity, event)
 }
 
 var errInstanceEnded error = &failure.GuestReset{}
@@ -200,7 +201,7 @@ func (g *guestProcessor) end(b *wasm.Branch, err error) {
 		}
 		return
 	}
-	g.task.lose(lost, err)
+	g.task.host.lose(lost, err)
 }
 
 // fail applies ON GLOBAL ERROR. Under LOG the rows come again, since most of them are not at fault.
@@ -237,18 +238,18 @@ func (g *guestProcessor) runRoutes(ctx context.Context) {
 		for _, part := range parts {
 			count += part.Rows
 		}
-		merged, err := batch.Merge(parts, mergedRows)
+		merged, err := batch.Merge(parts, operator.MergedRows)
 		if err != nil {
-			g.task.internal(err, count)
+			g.task.host.Internal(err, count)
 		}
 		for _, b := range merged {
 			width := out.target.Schema.NumFields()
-			r := &rows{low: b.Low, high: b.High, marks: b.Marks, keys: b.Keys, acks: b.Acks}
-			if r.frame.Rows, r.frame.Generated = b.Rows, b.Columns[:width]; len(b.Columns) > width {
-				r.frame.Input = b.Columns[width:]
+			r := &operator.Rows{Low: b.Low, High: b.High, Marks: b.Marks, Keys: b.Keys, Acks: b.Acks}
+			if r.Frame.Rows, r.Frame.Generated = b.Rows, b.Columns[:width]; len(b.Columns) > width {
+				r.Frame.Input = b.Columns[width:]
 			}
 			if err := g.bind(r); err != nil {
-				g.task.failAll(r, err)
+				g.task.host.FailAll(r, err)
 				continue
 			}
 			out.run(ctx, r)
@@ -259,17 +260,17 @@ func (g *guestProcessor) runRoutes(ctx context.Context) {
 }
 
 // bind gives rows the time, their key and the present materialized states.
-func (g *guestProcessor) bind(r *rows) error {
-	if r.frame.Now = g.turn.Now; g.keySchema != nil {
-		r.frame.Branch = branchColumns(g.keySchema, r.keys, r.frame.Rows)
+func (g *guestProcessor) bind(r *operator.Rows) error {
+	if r.Frame.Now = g.turn.Now; g.keySchema != nil {
+		r.Frame.Branch = operator.BranchColumns(g.keySchema, r.Keys, r.Frame.Rows)
 	}
 	states := g.task.states
 	if states == nil {
 		return nil
 	}
-	bound, err := states.read(r.keys)
+	bound, err := states.read(r.Keys)
 	if err == nil {
-		r.frame.State, err = states.state(bound, r.keys, nil)
+		r.Frame.State, err = states.state(bound, r.Keys, nil)
 	}
 	return err
 }

@@ -149,7 +149,7 @@ func (g *guestProcessor) noteReset(cause wasm.Cause) {
 }
 
 func (g *guestProcessor) tellReset(rejection error) {
-	g.task.report(report.Warning, report.Event{Kind: report.StateLoss, Code: report.CodeOf(rejection), Message: textOf(rejection) + "; the branch begins anew"})
+	g.task.host.report(report.Warning, report.Event{Kind: report.StateLoss, Code: report.CodeOf(rejection), Message: textOf(rejection) + "; the branch begins anew"})
 }
 
 // PrecedeResets lets a WASM processor take the rows that are queued before it adopts a plan with further resets, so that they

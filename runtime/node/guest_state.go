@@ -5,29 +5,30 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/node/wasm"
 	"nervix/runtime/store/statename"
 )
 
-func (g *guestProcessor) holds() (int, int64)       { return g.set.Size() }
-func (g *guestProcessor) storesResults() bool       { return g.set.Acknowledged }
-func (g *guestProcessor) earliest() int64           { return g.set.Earliest() }
-func (g *guestProcessor) forgetEnded()              { g.drop(g.set.Evicted()) }
-func (g *guestProcessor) savedPart() savedTransform { return g.set }
-func (g *guestProcessor) takeState() stoppedState   { return stoppedGuests{g.set} }
+func (g *guestProcessor) Holds() (int, int64)                { return g.set.Size() }
+func (g *guestProcessor) StoresResults() bool                { return g.set.Acknowledged }
+func (g *guestProcessor) Earliest() int64                    { return g.set.Earliest() }
+func (g *guestProcessor) ForgetEnded()                       { g.Drop(g.set.Evicted()) }
+func (g *guestProcessor) SavedPart() operator.SavedTransform { return g.set }
+func (g *guestProcessor) TakeState() operator.StoppedState   { return stoppedGuests{g.set} }
 
 // stoppedGuests is the state of a WASM processor that does not run: saves, and no rows.
 type stoppedGuests struct{ set *wasm.Set }
 
-func (stoppedGuests) discard() {}
+func (stoppedGuests) Discard() {}
 
-func (k stoppedGuests) size() (size Size) {
+func (k stoppedGuests) Size() (size operator.Size) {
 	size.Rows, size.Bytes = k.set.Size()
 	return size
 }
 
-func (k stoppedGuests) passTo(t *Task, _ statename.Carry) bool {
-	g, same := transformOf[*guestProcessor](t)
+func (k stoppedGuests) PassTo(next operator.Transform, _ statename.Carry) bool {
+	g, same := next.(*guestProcessor)
 	if same {
 		g.set, k.set.Reusable = k.set, g.program.Reusable
 	}
@@ -36,12 +37,12 @@ func (k stoppedGuests) passTo(t *Task, _ statename.Carry) bool {
 
 type restoredGuests struct{ *wasm.Restoring }
 
-func (restorers) VisitGuest(*revision.Guest) restoredTransform {
+func (restorers) VisitGuest(*revision.Guest) operator.RestoredTransform {
 	return restoredGuests{wasm.NewRestoring()}
 }
 
-func (r restoredGuests) finish(cited *branch.Cited) stoppedState {
-	return stoppedGuests{r.Finish(cited)}
+func (r restoredGuests) Finish(cited *branch.Cited) operator.StoppedState {
+	return stoppedGuests{r.Restoring.Finish(cited)}
 }
 
 // GuestInspection is what a running WASM processor shows of itself.

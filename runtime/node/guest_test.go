@@ -2,6 +2,8 @@ package node
 
 import (
 	"context"
+	"os"
+	"path/filepath"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -16,8 +18,11 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/connector"
 	"nervix/runtime/guest"
 	"nervix/runtime/guest/wire"
+	"nervix/runtime/node/nodetest"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/node/wasm"
 	"nervix/runtime/store/nodestate"
 )
@@ -45,8 +50,8 @@ func obedient(resets ...revision.Reset) *revision.Processor {
 	route := benchForward
 	route.Flush, route.OnError = nil, revision.ErrorPolicy{Action: revision.ErrorActionLog}
 	route.Construction = revision.Construction{Registers: 2, Operations: []revision.ConstructionOperation{
-		&revision.AssignColumn{Output: 0, Value: revision.Block{Instructions: benchLoad(0, revision.ColumnSourceGenerated, 0, datatype.KindString)}},
-		&revision.AssignColumn{Output: 1, Value: revision.Block{Instructions: benchLoad(1, revision.ColumnSourceGenerated, 1, datatype.KindI64), Result: 1}},
+		&revision.AssignColumn{Output: 0, Value: revision.Block{Instructions: nodetest.Load(0, revision.ColumnSourceGenerated, 0, datatype.KindString)}},
+		&revision.AssignColumn{Output: 1, Value: revision.Block{Instructions: nodetest.Load(1, revision.ColumnSourceGenerated, 1, datatype.KindI64), Result: 1}},
 	}}
 	return &revision.Processor{
 		Inputs: []revision.Input{{}}, Routes: []revision.Route{route},
@@ -55,11 +60,11 @@ func obedient(resets ...revision.Reset) *revision.Processor {
 }
 
 func driveObedient(t *testing.T) obeying {
-	env, clock := benchEnvironment(t)
+	env, clock := nodetest.Environment(t)
 	env.Content, env.Guests = smallGuests{}, guest.NewEngine(guest.Config{})
 	d := obeying{driveIn(t, env, clock, obedient()), &ack.Log{ID: 1}}
-	d.task.work.start()
-	t.Cleanup(func() { d.task.work.stop(ack.ErrStopped) })
+	d.task.work.Start()
+	t.Cleanup(func() { d.task.work.Stop(ack.ErrStopped) })
 	return d
 }
 
@@ -94,7 +99,7 @@ func (d obeying) give(tenant string, offset int64, does byte) *ack.Root {
 
 // succeed stops the task, and gives its state to one that has not started.
 func (d obeying) succeed(plan *revision.Processor) {
-	d.task.work.stop(ack.ErrStopped)
+	d.task.work.Stop(ack.ErrStopped)
 	state := d.task.TakeState()
 	d.task = d.prepare(plan)
 	state.PassTo(d.task)
@@ -102,7 +107,7 @@ func (d obeying) succeed(plan *revision.Processor) {
 
 // restore replaces the task by one that has not started, and has what a whole write holds.
 func (d obeying) restore() {
-	d.task.work.stop(ack.ErrStopped)
+	d.task.work.Stop(ack.ErrStopped)
 	changes, err := d.task.Saved().Capture(d.t.Context(), true)
 	require.NoError(d.t, err)
 	restoring := NewRestoring(d.env, &revision.Node{Branch: revision.BranchContract{Branched: true}, Plan: obedient()})
@@ -117,7 +122,7 @@ func TestWriteBeforeTheStartKeepsTheTimersOfGuests(t *testing.T) {
 	d.give("a", 0, counts|setsTimer)
 	d.restore()
 	d.restore()
-	d.task.work.start()
+	d.task.work.Start()
 	d.at(20)
 	require.Equal(t, []byte{101}, d.guests().Find(d.key("a")).Save)
 }
@@ -125,7 +130,7 @@ func TestWriteBeforeTheStartKeepsTheTimersOfGuests(t *testing.T) {
 func TestTimerThatAStopCutsShortFiresAfterTheStart(t *testing.T) {
 	d := driveObedient(t)
 	d.give("a", 0, counts|setsTimer)
-	d.clock.now = 15
+	d.clock.Time = 15
 	d.give("a", 1, setsTimer)
 	d.task.SetMode(Stopping, true)
 	d.at(30)
@@ -135,7 +140,7 @@ func TestTimerThatAStopCutsShortFiresAfterTheStart(t *testing.T) {
 	require.False(t, pending, "the stop does not wait for it again")
 
 	d.succeed(obedient())
-	d.task.work.start()
+	d.task.work.Start()
 	d.at(30)
 	require.Equal(t, []byte{201}, b.Save)
 }
@@ -157,11 +162,11 @@ func TestRowThatSetsATimerWaitsForItsWrite(t *testing.T) {
 	d.env.Saves = true
 	root := d.give("a", 0, setsTimer)
 	require.Empty(t, d.published(1))
-	require.Equal(t, "open", outcomes(root))
+	require.Equal(t, "open", nodetest.Outcomes(root))
 	changes, err := d.task.Saved().Capture(t.Context(), true)
 	require.NoError(t, err)
 	changes.Settled(nil)
-	require.Equal(t, "<nil>", outcomes(root))
+	require.Equal(t, "<nil>", nodetest.Outcomes(root))
 }
 
 // A row that has taken its share along once, and is stored when it comes again, would have two positions.
@@ -170,7 +175,7 @@ func TestStateBehindAGuestKnowsARepeatedRow(t *testing.T) {
 	Link([]*Task{d.task, d.prepare(&revision.Processor{Inputs: []revision.Input{{Relay: 1}}, Operation: &revision.Reorderer{}})})
 	d.give("a", 0, onlyEmits)
 	d.give("a", 1, counts)
-	require.Equal(t, "<nil>", outcomes(d.give("a", 0, onlyEmits)))
+	require.Equal(t, "<nil>", nodetest.Outcomes(d.give("a", 0, onlyEmits)))
 	positions := map[ack.Position]int64{}
 	for b := d.inboxes[1].Take(); b != nil; b = d.inboxes[1].Take() {
 		positions[b.Acks.Row(0).Position()] = b.Columns[1].(*array.Int64).Value(0)
@@ -183,9 +188,9 @@ func TestGuestWithoutStatePassesSharesOn(t *testing.T) {
 	d.env.Saves = true
 	Link([]*Task{d.task})
 	root := d.give("a", 0, onlyEmits)
-	require.Equal(t, "open", outcomes(root))
+	require.Equal(t, "open", nodetest.Outcomes(root))
 	require.Len(t, d.published(1), 1)
-	require.Equal(t, "<nil>", outcomes(root))
+	require.Equal(t, "<nil>", nodetest.Outcomes(root))
 }
 
 // It would meet neither the save of its own life nor that of the next.
@@ -217,7 +222,7 @@ func TestHaltLeavesAResetAndItsFlushToTheSuccessor(t *testing.T) {
 	require.Equal(t, []byte{1}, b.Save)
 
 	d.succeed(plan)
-	d.task.work.start()
+	d.task.work.Start()
 	require.Same(t, b, d.guests().Unflushed())
 	d.at(2)
 	require.Empty(t, b.Save)
@@ -247,13 +252,13 @@ func TestTrialOfAResetChangesNothing(t *testing.T) {
 	starved := obedient()
 	starved.Operation.(*revision.Guest).Fuel = 1
 	d.succeed(starved)
-	d.task.work.start()
+	d.task.work.Start()
 	require.ErrorIs(t, d.tryReset(), failure.CodeGuestFuelExhausted)
 	require.Equal(t, []any{[]byte{1}, uint64(0), 1}, []any{b.Save, b.Generation, len(b.Timers)})
 
 	starved.Operation.(*revision.Guest).Resets = []revision.Reset{{Number: 1}}
 	d.succeed(starved)
-	d.task.work.start()
+	d.task.work.Start()
 	require.ErrorIs(t, d.serve(func() error { return d.task.AwaitResets(t.Context()) }), failure.CodeResetUnusable)
 }
 
@@ -263,7 +268,7 @@ func TestResetIsCompleteWithARunningGuestAndAConfirmedWrite(t *testing.T) {
 		d.give("a", 0, counts)
 		d.env.Saves = true
 		d.succeed(obedient(revision.Reset{Number: 1}))
-		d.task.work.start()
+		d.task.work.Start()
 		done := make(chan error, 1)
 		go func() { done <- d.serve(func() error { return d.task.AwaitResets(t.Context()) }) }()
 		synctest.Wait()
@@ -284,8 +289,8 @@ func TestResultIsStoredWhileOtherRowsArePostponed(t *testing.T) {
 	d := driveObedient(t)
 	d.env.Saves = true
 	b, _ := d.batch(order{"b", 7})
-	waiting := &rows{low: b.Low, high: b.High, keys: b.Keys, acks: b.Acks}
-	waiting.frame.Rows, waiting.frame.Generated = 1, b.Columns
+	waiting := &operator.Rows{Low: b.Low, High: b.High, Keys: b.Keys, Acks: b.Acks}
+	waiting.Frame.Rows, waiting.Frame.Generated = 1, b.Columns
 	d.task.postponed = []postponed{{d.task.outputs[0], waiting}}
 	d.give("a", 0, counts)
 	require.Equal(t, []string{"b 7"}, d.published(1))
@@ -299,4 +304,17 @@ func sectionOf(t *testing.T, changes nodestate.Changes) (section nodestate.Secti
 		section.Named = append(section.Named, table)
 	}
 	return section
+}
+
+func TestFileThatIsNoModuleFailsTheBuild(t *testing.T) {
+	env, files := nodetest.Mounting(t, connector.System{}), t.TempDir()
+	env.Content, env.Guests = nodetest.Place(files), guest.NewEngine(guest.Config{})
+	require.NoError(t, os.WriteFile(filepath.Join(files, "g.wasm"), []byte("\x00asm"), 0o600))
+	_, err := NewProcessor(env, &revision.Node{Identity: revision.Identity{Name: "g"}}, &revision.Processor{
+		Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.Guest{Path: "g.wasm"},
+	})
+	require.ErrorIs(t, err, failure.CodeGuestInvalid)
+	var step *failure.BuildStep
+	require.ErrorAs(t, err, &step)
+	require.Equal(t, "resource", step.Step)
 }

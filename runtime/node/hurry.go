@@ -4,11 +4,9 @@ import (
 	"context"
 	"time"
 
-	"nervix/generated/message"
 	"nervix/generated/revision"
-	"nervix/runtime/ack"
 	"nervix/runtime/node/flush"
-	"nervix/runtime/stopwatch"
+	"nervix/runtime/node/operator"
 )
 
 // WaitOf returns the longest time for which a step keeps an awaited row back for a clock, and whether the source of the
@@ -35,7 +33,7 @@ func WaitOf(plan revision.Plan) (longest time.Duration, onward bool) {
 		if plan.Detached {
 			return 0, false
 		}
-		commit, _ := commitOf(&Environment{}, plan.Sink)
+		commit, _ := CommitOf(plan.Sink)
 		note(max(commit.Interval, plan.Flush.Interval))
 		inputs, onward = plan.Inputs, true
 	}
@@ -53,42 +51,16 @@ func WaitOf(plan revision.Plan) (longest time.Duration, onward bool) {
 }
 
 // ReadsOn reports whether a step goes on while its rows wait for a clock, as an ingestor and a window with EMIT EACH do.
-func (t *Task) ReadsOn() bool { return t.progress != nil || t.results.Free != nil }
+func (t *Task) ReadsOn() bool { return t.Progress() != nil || t.results.Free != nil }
 
 // Expect tells such a step the longest WaitOf on the ways of its rows.
 func (t *Task) Expect(wait time.Duration) {
-	if n, is := t.work.(*ingestor); is {
-		n.window.Expect(wait)
+	origin, is := t.work.(operator.Origin)
+	if is {
+		origin.Expect(wait)
 	} else {
 		t.results.Expect(wait)
 	}
-}
-
-// openWindow prepares the window of the source. It takes at most half of the memory that is free without it.
-func (n *ingestor) openWindow() {
-	n.awaiting = stopwatch.New()
-	n.window.Awaiting = func(on bool) {
-		if on {
-			n.awaiting.Begin(message.OccupationSink)
-		} else {
-			n.awaiting.Begin(message.OccupationIdle)
-		}
-	}
-	if d := n.plan.Delivery; d.Mode == revision.AckModeParallel && d.Window == ack.ElasticWindow {
-		budget := n.task.env.Budget
-		n.window.Free = func() int64 { return min(budget.Free(), mostStaged) }
-	}
-}
-
-// awaitingPercent returns how much of the recent time the source has only waited for outcomes.
-func (n *ingestor) awaitingPercent() uint8 {
-	var part, whole int64
-	for _, reading := range n.awaiting.Read() {
-		if whole += reading.Recent; reading.Occupation == message.OccupationSink {
-			part = reading.Recent
-		}
-	}
-	return uint8(100 * part / max(whole, 1))
 }
 
 // urge is the Wake of every ack.Lingering of the task.
@@ -122,7 +94,7 @@ func (t *Task) hurry(ctx context.Context) {
 			t.processCollected(ctx, i)
 		}
 	}
-	t.work.hurry(ctx)
+	t.work.Hurry(ctx)
 	for out := range t.buffered() {
 		if out.buffer != nil && out.buffer.Lingering.Hurried() {
 			out.flushAll(ctx)
@@ -130,17 +102,25 @@ func (t *Task) hurry(ctx context.Context) {
 	}
 }
 
-func (e *emitter) hurry(ctx context.Context) {
-	if e.buffer.Lingering.Hurried() || e.stage.lingering.Hurried() {
-		e.publishAll(ctx)
-	}
-	if e.stage.lingering.Hurried() {
-		e.commit(ctx)
+func (n *inferencer) Hurry(ctx context.Context) {
+	if n.buffer.Lingering.Hurried() {
+		n.Flush(ctx)
 	}
 }
 
-func (n *inferencer) hurry(ctx context.Context) {
-	if n.buffer.Lingering.Hurried() {
-		n.flush(ctx)
+// MostStaged bounds MAX SIZE of a commit, so that each of its files fits into one request. No source awaits more at once.
+const MostStaged = 1 << 30
+
+// CommitOf returns the COMMIT EACH of a sink, and false for one without.
+func CommitOf(sink revision.Sink) (revision.Commit, bool) {
+	switch sink := sink.(type) {
+	case *revision.IcebergSink:
+		return sink.Commit, true
+	case *revision.ParquetSink:
+		return sink.Objects.Commit, true
+	case *revision.LinesSink:
+		return sink.Objects.Commit, true
+	default:
+		return revision.Commit{}, false
 	}
 }

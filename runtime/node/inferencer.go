@@ -10,6 +10,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/flush"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/onnx"
 	"nervix/runtime/program"
 	"nervix/runtime/store/content"
@@ -18,7 +19,7 @@ import (
 // inferencer keeps the input tensors of each branch until the earliest flush of its routes, and then runs a model over
 // them. The routes have no buffers of their own.
 type inferencer struct {
-	noHooks
+	operator.NoHooks
 	task    *Task
 	plan    *revision.Inference
 	tensors *program.Values
@@ -31,14 +32,14 @@ type inferencer struct {
 	keySchema *revision.Schema
 }
 
-func (b *processorBuilder) VisitInference(plan *revision.Inference) transform {
+func (b *processorBuilder) VisitInference(plan *revision.Inference) operator.Transform {
 	schemas := b.inputSide()
-	n := &inferencer{task: b.task, plan: plan, tensors: b.values(&plan.Values, schemas, program.OperationInferencer)}
+	n := &inferencer{task: b.task, plan: plan, tensors: b.Values(&plan.Values, schemas, program.OperationInferencer)}
 	schemas.Generated = &revision.Schema{}
 	for i := range plan.Outputs {
 		schemas.Generated.Fields = append(schemas.Generated.Fields, revision.Field{Name: plan.Outputs[i].Name, Type: onnx.RowType(&plan.Outputs[i])})
 	}
-	n.keySchema = b.derivedRoutes(schemas)
+	n.keySchema = b.DerivedRoutes(schemas)
 	earliest := b.task.outputs[0].buffer.Policy()
 	for _, out := range b.task.outputs {
 		policy := out.buffer.Policy()
@@ -61,51 +62,56 @@ func (b *processorBuilder) VisitInference(plan *revision.Inference) transform {
 	return n
 }
 
-func (restorers) VisitInference(*revision.Inference) restoredTransform { return nil }
-func (sideRelays) VisitInference(*revision.Inference) []uint32         { return nil }
+func (n *inferencer) Buffer() *flush.Buffer { return n.buffer }
+func (n *inferencer) Fence() func() bool    { return n.buffer.Fence() }
 
-func (n *inferencer) sameAs(next transform) bool {
+func (restorers) VisitInference(*revision.Inference) operator.RestoredTransform { return nil }
+func (sideRelays) VisitInference(*revision.Inference) []uint32                  { return nil }
+
+func (n *inferencer) SameAs(next operator.Transform) bool {
 	other, same := next.(*inferencer)
 	return same && n.plan.Equal(other.plan)
 }
 
-func (n *inferencer) adopt(next transform) {
+func (n *inferencer) Adopt(next operator.Transform) {
 	other := next.(*inferencer)
 	n.keySchema = other.keySchema
 	n.buffer.SetPolicy(other.buffer.Policy())
 }
 
-// pace keeps the flushes of a replay where a result may depend on the other rows of its batch.
-func (n *inferencer) pace() Pace {
+// Pace keeps the flushes of a replay where a result may depend on the other rows of its batch.
+func (n *inferencer) Pace() operator.Pace {
 	if n.model.Batched() {
-		return ByInstant
+		return operator.ByInstant
 	}
-	return ByBatch
+	return operator.ByBatch
 }
 
-func (n *inferencer) process(ctx context.Context, r *rows) {
-	result, whole := n.task.keepValues(ctx, r, n.tensors, program.OperationInferencer, n)
-	if !whole || r.count() == 0 {
+func (n *inferencer) Process(ctx context.Context, r *operator.Rows) {
+	result, whole := n.task.host.keepValues(ctx, r, n.tensors, program.OperationInferencer, n)
+	if !whole || r.Count() == 0 {
 		return
 	}
-	selected := r.frame.Selection
-	columns := slices.Concat(result.Columns, columnar.TakeAll(r.frame.Input[:n.inputs], selected), everyRow(r.frame.State, r.frame.Rows, selected, r.count()))
-	n.buffer.Add(r.gather(nil, columns, selected), n.task.clock.Now())
-	n.tick(ctx, n.task.clock.Now())
+	selected := r.Frame.Selection
+	columns := slices.Concat(result.Columns, columnar.TakeAll(r.Frame.Input[:n.inputs], selected), operator.EveryRow(r.Frame.State, r.Frame.Rows, selected, r.Count()))
+	n.buffer.Add(r.Gather(nil, columns, selected), n.task.clock.Now())
+	n.Tick(ctx, n.task.clock.Now())
 }
 
-func (n *inferencer) deadline() (int64, bool) { return n.buffer.Deadline() }
+func (n *inferencer) Deadline() (int64, bool) { return n.buffer.Deadline() }
 
-func (n *inferencer) tick(ctx context.Context, now int64) (more bool) {
+func (n *inferencer) Tick(ctx context.Context, now int64) (more bool) {
 	n.release(ctx, n.buffer.TakeDue(now))
 	return false
 }
 
-func (n *inferencer) flush(ctx context.Context) { n.release(ctx, n.buffer.TakeAll()) }
-func (n *inferencer) drop(keys []*branch.Key)   { n.task.giveUpAll(n.buffer.Drop(keys), ack.ErrEvicted) }
-func (n *inferencer) stop(err error)            { n.task.giveUpAll(n.buffer.TakeAll(), err) }
-func (n *inferencer) held() int                 { return n.buffer.Rows() }
-func (n *inferencer) unpublished() int64        { return n.buffer.Bytes() }
+func (n *inferencer) Flush(ctx context.Context) { n.release(ctx, n.buffer.TakeAll()) }
+func (n *inferencer) Drop(keys []*branch.Key) {
+	n.task.host.GiveUpAll(n.buffer.Drop(keys), ack.ErrEvicted)
+}
+func (n *inferencer) Stop(err error)     { n.task.host.GiveUpAll(n.buffer.TakeAll(), err) }
+func (n *inferencer) Held() int          { return n.buffer.Rows() }
+func (n *inferencer) Unpublished() int64 { return n.buffer.Bytes() }
 
 // release runs the model over rows that have left the buffer together.
 func (n *inferencer) release(ctx context.Context, parts []*batch.Batch) {
@@ -114,32 +120,32 @@ func (n *inferencer) release(ctx context.Context, parts []*batch.Batch) {
 	}
 	b, err := batch.Concat(parts)
 	if clear(parts); err != nil {
-		n.task.internal(err, 0) // the rows have been failed
+		n.task.host.Internal(err, 0) // the rows have been failed
 		return
 	}
-	r := &rows{low: b.Low, high: b.High, marks: b.Marks, keys: b.Keys, acks: b.Acks}
-	r.frame.Rows, r.frame.Now = b.Rows, n.task.env.Clock.Now()
+	r := &operator.Rows{Low: b.Low, High: b.High, Marks: b.Marks, Keys: b.Keys, Acks: b.Acks}
+	r.Frame.Rows, r.Frame.Now = b.Rows, n.task.env.Clock.Now()
 	tensors := len(n.plan.Inputs)
 	// The tensors stand in the place of the results, so that they are split with the rows.
-	r.frame.Generated, r.frame.Input, r.frame.State = b.Columns[:tensors], b.Columns[tensors:][:n.inputs], b.Columns[tensors+n.inputs:]
+	r.Frame.Generated, r.Frame.Input, r.Frame.State = b.Columns[:tensors], b.Columns[tensors:][:n.inputs], b.Columns[tensors+n.inputs:]
 	n.infer(ctx, r)
 }
 
-func (n *inferencer) infer(ctx context.Context, r *rows) {
+func (n *inferencer) infer(ctx context.Context, r *operator.Rows) {
 	result, err := program.Result{}, program.ErrSplit
-	if n.keySchema == nil || r.keys.Row == nil || !tooMany(r.frame.Rows, widestKey(r.keys)) {
-		result, err = n.session.Run(r.frame.Generated, byBranch(r))
+	if n.keySchema == nil || r.Keys.Row == nil || !operator.TooMany(r.Frame.Rows, widestKey(r.Keys)) {
+		result, err = n.session.Run(r.Frame.Generated, operator.ByBranch(r))
 	}
 	if err != nil {
-		for _, part := range n.task.halves(r, err) {
+		for _, part := range n.task.host.Halves(r, err) {
 			n.infer(ctx, part)
 		}
 		return
 	}
-	if r.frame.Generated = result.Columns; n.keySchema != nil {
-		r.frame.Branch = branchColumns(n.keySchema, r.keys, r.frame.Rows)
+	if r.Frame.Generated = result.Columns; n.keySchema != nil {
+		r.Frame.Branch = operator.BranchColumns(n.keySchema, r.Keys, r.Frame.Rows)
 	}
-	if r.restrictRoutes(ctx, n.task, &result); r.count() > 0 {
-		n.task.fanOut(ctx, r)
+	if n.task.host.FailRoutes(ctx, r, &result); r.Count() > 0 {
+		n.task.host.FanOut(ctx, r)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/node/nodetest"
 	"nervix/runtime/relay"
 )
 
@@ -25,7 +26,7 @@ func naming(policies ...revision.Flush) *revision.Processor {
 		Inputs: []revision.Input{{Relay: 0}},
 		Operation: &revision.Inference{
 			Path:    "words.onnx",
-			Values:  revision.Values{Registers: 1, Blocks: []revision.Block{{Instructions: benchLoad(0, revision.ColumnSourceInput, 1, datatype.KindI64)}}},
+			Values:  revision.Values{Registers: 1, Blocks: []revision.Block{{Instructions: nodetest.Load(0, revision.ColumnSourceInput, 1, datatype.KindI64)}}},
 			Inputs:  []revision.Tensor{{Name: "x", Element: datatype.KindI64, Batch: new(uint32)}},
 			Outputs: []revision.Tensor{{Name: "y", Element: datatype.KindString, Batch: new(uint32)}},
 		},
@@ -35,7 +36,7 @@ func naming(policies ...revision.Flush) *revision.Processor {
 		route := benchForward
 		route.Flush, route.OnError = &policies[i], revision.ErrorPolicy{Action: revision.ErrorActionLog}
 		route.Construction = revision.Construction{Registers: 2, Operations: []revision.ConstructionOperation{
-			&revision.AssignColumn{Output: 0, Value: revision.Block{Instructions: benchLoad(0, revision.ColumnSourceGenerated, 0, datatype.KindString)}},
+			&revision.AssignColumn{Output: 0, Value: revision.Block{Instructions: nodetest.Load(0, revision.ColumnSourceGenerated, 0, datatype.KindString)}},
 			&revision.AssignColumn{Output: 1, Value: revision.Block{Instructions: zero, Result: 1}},
 		}}
 		plan.Routes = append(plan.Routes, route)
@@ -44,7 +45,7 @@ func naming(policies ...revision.Flush) *revision.Processor {
 }
 
 func driveNaming(t *testing.T, policies ...revision.Flush) *driven {
-	env, clock := benchEnvironment(t)
+	env, clock := nodetest.Environment(t)
 	env.Content = smallModels{}
 	return driveIn(t, env, clock, naming(policies...))
 }
@@ -61,9 +62,9 @@ func TestInferencerFlushesWithItsEarliestRoute(t *testing.T) {
 	require.Empty(t, d.published(1))
 	require.Equal(t, 3, d.task.Pending())
 	d.at(101)
-	require.Equal(t, "open", outcomes(first), "until the consumers of both routes have the row")
+	require.Equal(t, "open", nodetest.Outcomes(first), "until the consumers of both routes have the row")
 	require.Equal(t, []string{"two 0, one 0", "two 0, one 0"}, d.published(1))
-	require.Equal(t, "<nil>", outcomes(first))
+	require.Equal(t, "<nil>", nodetest.Outcomes(first))
 	d.feed(0, order{"b", 1}, order{"b", 2})
 	require.Equal(t, []string{"zero 0, one 0, two 0", "zero 0, one 0, two 0"}, d.published(1))
 	require.True(t, d.task.Idle())
@@ -73,15 +74,15 @@ func TestInferencerFlushesWithItsEarliestRoute(t *testing.T) {
 func TestInferencerSettlesAFailedRun(t *testing.T) {
 	d := driveNaming(t, neverFlushed, neverFlushed)
 	mixed := d.feed(0, order{"a", 1}, order{"b", 2}, order{"a", 3})
-	d.task.work.flush(t.Context())
+	d.task.work.Flush(t.Context())
 	require.Equal(t, []string{"two 0", "two 0"}, d.published(1))
-	require.Equal(t, "<nil>, <nil>, <nil>", outcomes(mixed))
+	require.Equal(t, "<nil>, <nil>, <nil>", nodetest.Outcomes(mixed))
 	require.EqualValues(t, 4, d.task.messageErrors.Load())
 
 	alone := d.feed(0, order{"a", 3})
-	d.task.work.flush(t.Context())
+	d.task.work.Flush(t.Context())
 	require.Empty(t, d.published(1))
-	require.Equal(t, "<nil>", outcomes(alone))
+	require.Equal(t, "<nil>", nodetest.Outcomes(alone))
 	require.EqualValues(t, 6, d.task.messageErrors.Load())
 }
 
@@ -99,14 +100,14 @@ func TestInferencerHoldsUntilTheEnd(t *testing.T) {
 	require.True(t, d.task.Adopt(d.prepare(naming(revision.Flush{Interval: 10, MaxBytes: 1 << 40}))))
 	d.at(11)
 	require.Equal(t, []string{"one 0"}, d.published(1))
-	require.Equal(t, "<nil>", outcomes(kept))
+	require.Equal(t, "<nil>", nodetest.Outcomes(kept))
 
 	drained := d.feed(0, order{"b", 0})
 	d.task.Attach()
 	d.task.Start()
 	require.NoError(t, d.task.Flush(t.Context()))
 	require.Equal(t, []string{"zero 0"}, d.published(1))
-	require.Equal(t, "<nil>", outcomes(drained))
+	require.Equal(t, "<nil>", nodetest.Outcomes(drained))
 
 	var left *ack.Root
 	require.NoError(t, d.task.Call(t.Context(), func(context.Context) { left = d.feed(0, order{"b", 2}) }))

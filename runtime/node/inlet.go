@@ -14,12 +14,13 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/clock"
 	"nervix/runtime/forward"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
 )
 
 // Inlet is the task that gives a relay the batches that another cluster node sends.
 type Inlet struct {
-	noHooks
+	operator.NoHooks
 	Task *Task
 	// Receiver admits the batches into the inbox. It may listen before the task starts.
 	Receiver *forward.Receiver
@@ -37,7 +38,7 @@ type Inlet struct {
 }
 
 // NewInlet makes the inlet of a channel into a relay, whose rows have a shape.
-func NewInlet(env *Environment, port *forward.Port, c forward.Channel, into *relay.Relay, shape forward.Shape) *Inlet {
+func NewInlet(env *operator.Environment, port *forward.Port, c forward.Channel, into *relay.Relay, shape forward.Shape) *Inlet {
 	i := &Inlet{Task: newChannelTask(env, c), port: port, into: into, shape: shape}
 	i.life, i.end = context.WithCancelCause(context.Background())
 	queue := relay.New(into.Name, into.Schema, 1)
@@ -57,7 +58,7 @@ func NewInlet(env *Environment, port *forward.Port, c forward.Channel, into *rel
 	return i
 }
 
-func (i *Inlet) start() {
+func (i *Inlet) Start() {
 	halt := i.Task.cancel
 	i.Task.cancel = func() {
 		halt()
@@ -72,22 +73,22 @@ func (i *Inlet) Finish() {
 	_ = i.Task.Flush(context.Background()) // A task that has ended holds nothing.
 }
 
-func (i *Inlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.Array) {
+func (i *Inlet) Consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.Array) {
 	rows, acks := b.Rows, b.Acks
 	if err := i.into.FanOut(i.life, b); err != nil {
-		i.Task.loseUndelivered(ctx, acks.Unawaited(rows), err)
+		i.Task.host.loseUndelivered(ctx, acks.Unawaited(rows), err)
 	}
 }
 
-func (i *Inlet) stop(error) {
+func (i *Inlet) Stop(error) {
 	i.Receiver.Close()
 	i.asking.Wait()
 }
 
-// activity keeps a drain waiting until the senders have heard of their rows.
-func (i *Inlet) activity() (bool, int, uint64) { return i.Receiver.Reporting(), 0, i.Receiver.Moves() }
+// Activity keeps a drain waiting until the senders have heard of their rows.
+func (i *Inlet) Activity() (bool, int, uint64) { return i.Receiver.Reporting(), 0, i.Receiver.Moves() }
 
-func (i *Inlet) poll(context.Context) bool { return false }
+func (i *Inlet) Poll(context.Context) (int, bool) { return 0, false }
 
 // Delays between two questions to the other node.
 const (

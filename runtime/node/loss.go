@@ -12,58 +12,62 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/connector"
+	"nervix/runtime/node/operator"
+	"nervix/runtime/program"
 	"nervix/runtime/report"
 )
 
-// giveUp settles the rows of a batch that the node does not bring any further. Those that no source
+// GiveUp settles the rows of a batch that the node does not bring any further. Those that no source
 // delivers again are lost: a DETACHED consumer's source takes them for done, and some sources await nothing.
-func (t *Task) giveUp(b *batch.Batch, err error) { t.giveUpRows(b.Acks, b.Rows, err) }
+func (h *Host) GiveUp(b *batch.Batch, err error) { h.GiveUpRows(b.Acks, b.Rows, err) }
 
-func (t *Task) giveUpAll(batches []*batch.Batch, err error) {
+// GiveUpAll is GiveUp for several batches.
+func (h *Host) GiveUpAll(batches []*batch.Batch, err error) {
 	for _, b := range batches {
-		t.giveUp(b, err)
+		h.GiveUp(b, err)
 	}
 }
 
-func (t *Task) giveUpRows(acks ack.Set, rows int, err error) {
+// GiveUpRows is GiveUp for the shares of so many rows.
+func (h *Host) GiveUpRows(acks ack.Set, rows int, err error) {
 	if errors.Is(err, ack.ErrEvicted) {
-		t.evicted += rows
+		h.evicted += rows
 	}
-	t.lose(acks.Unawaited(rows), err)
+	h.lose(acks.Unawaited(rows), err)
 	acks.Resolve(err)
 }
 
 // lose counts rows that no source delivers again. It is called on the goroutine of the task, or after its end.
-func (t *Task) lose(rows int, err error) {
-	if rows == 0 || t.forSubscribers {
+func (h *Host) lose(rows int, err error) {
+	if rows == 0 || h.forSubscribers {
 		return
 	}
 	loss := metric.LossStopped
 	if errors.Is(err, ack.ErrEvicted) {
-		if loss = metric.LossEvicted; !t.env.Replayed {
-			t.tellLoss(rows, "were discarded: their branch has expired or was evicted", err)
+		if loss = metric.LossEvicted; !h.env.Replayed {
+			h.tellLoss(rows, "were discarded: their branch has expired or was evicted", err)
 		}
 	} else {
-		t.lost += rows
+		h.lost += rows
 	}
-	report.CountLost(t.env.Metrics, loss, rows)
+	report.CountLost(h.env.Metrics, loss, rows)
 }
 
 // loseUndelivered counts rows that a relay did not take. A task that outlives their consumer tells of them at once.
-func (t *Task) loseUndelivered(ctx context.Context, rows int, err error) {
-	before := t.lost
-	t.lose(rows, err)
+func (h *Host) loseUndelivered(ctx context.Context, rows int, err error) {
+	before := h.lost
+	h.lose(rows, err)
 	if ctx.Err() == nil {
-		t.tellLoss(t.lost-before, "were lost, because the step that they waited for could not take them", err)
-		t.lost = before
+		h.tellLoss(h.lost-before, "were lost, because the step that they waited for could not take them", err)
+		h.lost = before
 	}
 }
 
-// loseQueued counts and reports the rows that a sink had accepted without a confirmation, and did not deliver.
-func (t *Task) loseQueued(rows int) {
+// LoseQueued counts and reports the rows that a sink had accepted without a confirmation, and did not deliver.
+func (h *Host) LoseQueued(rows int) {
 	if rows > 0 {
-		report.CountLost(t.env.Metrics, metric.LossStopped, rows)
-		t.tellLoss(rows, "waited in the connection that a renewed secret has replaced", ack.ErrStopped)
+		report.CountLost(h.env.Metrics, metric.LossStopped, rows)
+		h.tellLoss(rows, "waited in the connection that a renewed secret has replaced", ack.ErrStopped)
 	}
 }
 
@@ -71,12 +75,18 @@ func (t *Task) loseQueued(rows int) {
 //
 // A row that fails by its content is not left to its source. It would fail on every delivery and stop its partition or its
 // sender for good, and each time the good records that come with it would reach their sinks and windows again.
-func (t *Task) countUnbuilt(share ack.Share, outcome error) {
+func (h *Host) countUnbuilt(share ack.Share, outcome error) {
 	if outcome == nil || !share.Awaited() {
-		report.CountLost(t.env.Metrics, metric.LossUnbuilt, 1)
-		rows, _ := t.Unbuilt()
-		t.unbuilt.Store(&unbuiltRows{rows + 1, time.Now()})
+		report.CountLost(h.env.Metrics, metric.LossUnbuilt, 1)
+		rows, _ := h.task().Unbuilt()
+		h.unbuilt.Store(&unbuiltRows{rows + 1, time.Now()})
 	}
+}
+
+// LogUnbuilt is LogRow for a row whose error record could not be built.
+func (h *Host) LogUnbuilt(broken *program.RowError, share ack.Share) {
+	h.countUnbuilt(share, unlessFinal(broken.Failure))
+	h.LogRow(broken, share)
 }
 
 type unbuiltRows struct {
@@ -93,19 +103,19 @@ func (t *Task) Unbuilt() (rows int, last time.Time) {
 }
 
 // reportLoss tells at the end of the task how many rows ended with it.
-func (t *Task) reportLoss(err error) {
+func (h *Host) reportLoss(err error) {
 	how := "were lost when the step ended"
-	if o, is := t.work.(*Outlet); is {
+	if o, is := h.work.(*Outlet); is {
 		how = "were lost on their way to node '" + o.Sender.Channel().Peer + "'"
 	}
-	t.tellLoss(t.lost, how, err)
+	h.tellLoss(h.lost, how, err)
 }
 
-func (t *Task) tellLoss(rows int, how string, err error) {
+func (h *Host) tellLoss(rows int, how string, err error) {
 	if rows == 0 {
 		return
 	}
-	t.report(report.Warning, report.Event{
+	h.report(report.Warning, report.Event{
 		Kind: report.RowLoss, Code: report.CodeOf(err), Message: fmt.Sprintf("%d row(s) that no source delivers again %s", rows, how), Rows: rows,
 	})
 }
@@ -114,7 +124,7 @@ func (t *Task) tellLoss(rows int, how string, err error) {
 func (t *Task) Notices() []connector.Notice { return t.notices.List() }
 
 // newNotices reports the gaps and warnings of a connector, from any goroutine.
-func newNotices(env *Environment, step revision.Identity) *connector.Notices {
+func newNotices(env *operator.Environment, step revision.Identity) *connector.Notices {
 	reporter, metrics, domain := env.Reporter, env.Metrics, env.Revision.Domain
 	kind, gap, loss := report.Gap, error(&failure.SourceGap{}), metric.LossMissed
 	if step.Kind == revision.NodeKindEmitter {
@@ -132,8 +142,8 @@ func newNotices(env *Environment, step revision.Identity) *connector.Notices {
 	})
 }
 
-// discarded counts and reports rows that the state retained.
-func (t *Task) discarded(rows int, cause error) {
+// Discarded counts and reports rows that the state retained.
+func (h *Host) Discarded(rows int, cause error) {
 	if rows == 0 {
 		return
 	}
@@ -141,19 +151,38 @@ func (t *Task) discarded(rows int, cause error) {
 	if errors.Is(cause, ack.ErrEvicted) {
 		loss, reason = metric.LossEvicted, "their branch has expired or was evicted"
 	}
-	report.Lost(t.env.Metrics, t.env.Reporter, loss, report.Event{
-		Kind: report.StateLoss, Domain: t.env.Revision.Domain, Node: t.identity, Rows: rows,
+	report.Lost(h.env.Metrics, h.env.Reporter, loss, report.Event{
+		Kind: report.StateLoss, Domain: h.env.Revision.Domain, Node: h.identity, Rows: rows,
 		Code: report.CodeOf(cause), Message: fmt.Sprintf("%d retained row(s) were discarded: %s", rows, reason),
 	})
 }
 
 // report tells of something that has happened in the task.
-func (t *Task) report(severity report.Severity, event report.Event) {
-	event.Time, event.Severity, event.Domain, event.Node = time.Now(), severity, t.env.Revision.Domain, t.identity
-	t.env.Reporter.Report(event)
+func (h *Host) report(severity report.Severity, event report.Event) {
+	event.Time, event.Severity, event.Domain, event.Node = time.Now(), severity, h.env.Revision.Domain, h.identity
+	h.env.Reporter.Report(event)
 }
 
-// general reports a failure that is not tied to one row.
-func (t *Task) general(kind report.Kind, err error, rows int) {
-	t.report(report.Failure, report.Event{Kind: kind, Code: report.CodeOf(err), Cause: err, Message: textOf(err), Rows: rows})
+// General reports a failure that is not tied to one row.
+func (h *Host) General(kind report.Kind, err error, rows int) {
+	h.report(report.Failure, report.Event{Kind: kind, Code: report.CodeOf(err), Cause: err, Message: textOf(err), Rows: rows})
 }
+
+// Internal reports a defect that affected whole batches. A program that ended with the task is none.
+func (h *Host) Internal(err error, count int) {
+	if errors.Is(err, failure.CodeExecutionStopped) {
+		h.lose(count, err)
+		return
+	}
+	if h.staging && h.persisting {
+		h.lose(count, err) // no source brings them again
+	}
+	kind := report.InternalError
+	if errors.Is(err, failure.CodeScriptFailed) {
+		kind = report.GeneralError // the fault is in the code of a user
+	}
+	h.General(kind, err, count)
+}
+
+// CountGeneral counts such a failure for DESCRIBE, whether or not it is reported. It is safe for concurrent use.
+func (h *Host) CountGeneral() { h.generalErrors.Add(1) }

@@ -10,6 +10,8 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/node/nodetest"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
 )
@@ -19,21 +21,21 @@ import (
 func TestRowsOfAnEndingNode(t *testing.T) {
 	for name, awaited := range map[string]bool{"awaited": true, "not awaited": false} {
 		t.Run(name, func(t *testing.T) {
-			env, _ := benchEnvironment(t)
+			env, _ := nodetest.Environment(t)
 			task, target := newTask(env, revision.Identity{Name: "n"}), env.Relays[1]
 			for _, attached := range []bool{true, false} {
 				notify := make(chan struct{}, 1)
 				target.Attach(&relay.Consumer{Inbox: relay.NewInbox(target.Capacity, notify), Attached: attached})
 			}
-			out := &output{task: task, target: target, sent: newEdge(env, task.identity, target.Name, true)}
-			orders := benchOrders(env, 1)
-			orders[0].Acks = ack.Uniform(ack.NewRoot(1, nil), benchRows)
+			out := &output{task: task, target: target, sent: operator.NewEdge(env, task.identity, target.Name, true)}
+			orders := nodetest.Orders(env, 1)
+			orders[0].Acks = ack.Uniform(ack.NewRoot(1, nil), nodetest.Rows)
 			out.publish(t.Context(), orders[0]) // fills the relay
 			ended, end := context.WithCancel(t.Context())
 			end()
-			root := ack.NewRoot(benchRows, nil)
+			root := ack.NewRoot(nodetest.Rows, nil)
 			if orders[1].Acks = ack.Records(root); !awaited {
-				orders[1].Acks = ack.Uniform(ack.NewRoot(1, nil), benchRows)
+				orders[1].Acks = ack.Uniform(ack.NewRoot(1, nil), nodetest.Rows)
 			}
 			out.publish(ended, orders[1])
 			if awaited {
@@ -41,7 +43,7 @@ func TestRowsOfAnEndingNode(t *testing.T) {
 				<-root.Done()
 				require.ErrorIs(t, root.Err(0), context.Canceled)
 			} else {
-				require.Equal(t, benchRows, task.lost)
+				require.Equal(t, nodetest.Rows, task.lost)
 			}
 		})
 	}
@@ -52,7 +54,7 @@ type events []report.Event
 func (e *events) Report(event report.Event) { *e = append(*e, event) }
 
 func TestAGapIsReportedAndCounted(t *testing.T) {
-	env, _ := benchEnvironment(t)
+	env, _ := nodetest.Environment(t)
 	var told events
 	env.Reporter = &told
 	notices := newNotices(env, revision.Identity{Kind: revision.NodeKindIngestor, Name: "i"})
@@ -64,7 +66,7 @@ func TestAGapIsReportedAndCounted(t *testing.T) {
 }
 
 func TestWhatASinkLosesIsReportedAndCounted(t *testing.T) {
-	env, _ := benchEnvironment(t)
+	env, _ := nodetest.Environment(t)
 	var told events
 	env.Reporter = &told
 	newNotices(env, revision.Identity{Kind: revision.NodeKindEmitter, Name: "e"}).Gap(2, "two are gone")

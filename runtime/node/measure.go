@@ -1,12 +1,11 @@
 package node
 
 import (
-	"sync"
-
 	"github.com/prometheus/client_golang/prometheus"
 
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/node/operator"
 )
 
 // Queue is a bounded queue of a node, for metrics. Its functions may be called at any time.
@@ -19,14 +18,15 @@ type Queue struct {
 
 // Queues lists the bounded queues of the node.
 func (t *Task) Queues() []Queue {
-	owner := ownerOf(t.identity)
+	owner := operator.OwnerOf(t.identity)
 	list := []Queue{{
 		Kind: metric.QueueNodeRequests, Owner: owner,
 		Length: func() int { return len(t.requests) }, Capacity: func() int { return cap(t.requests) },
 	}}
-	if t.progress != nil {
+	origin, is := t.work.(operator.Origin)
+	if is {
 		list = append(list, Queue{
-			Kind: metric.QueueDecodedRows, Owner: owner, Length: t.unpolled, Capacity: func() int { return queuedRows },
+			Kind: metric.QueueDecodedRows, Owner: owner, Length: t.unpolled, Capacity: origin.Capacity,
 		})
 	}
 	for _, in := range t.inputs {
@@ -43,79 +43,17 @@ func (t *Task) Errors() (message, general uint64) {
 	return t.messageErrors.Load(), t.generalErrors.Load()
 }
 
-// ingestFailures counts what fails at an ingestor outside of any route.
-type ingestFailures struct{ source, decode, timestamp prometheus.Counter }
-
-func newIngestFailures(env *Environment, identity revision.Identity) ingestFailures {
-	stage := func(name string) prometheus.Counter {
-		return env.Metrics.IngestErrorsTotal.With(metric.IngestErrorLabels{
-			Domain: env.Revision.Domain, TargetKind: identity.Kind.String(), Target: identity.Name, Stage: name,
-		})
-	}
-	return ingestFailures{source: stage(metric.StageSource), decode: stage(metric.StageDecode), timestamp: stage(metric.StageTimestamp)}
-}
-
-// connection measures the link to an external system.
-type connection struct {
-	ready    prometheus.Gauge
-	failures prometheus.Counter
-	// Neither is set before the first report.
-	works, fails bool
-	// siblings are those of all partitions of the step on this cluster node, which share the gauge.
-	siblings []*connection
-}
-
-// connections guards the reports and siblings of all. They change seldom.
-var connections sync.Mutex
-
-func newConnection(env *Environment, identity revision.Identity) *connection {
-	labels := metric.TargetLabels{Domain: env.Revision.Domain, TargetKind: identity.Kind.String(), Target: identity.Name}
-	return &connection{ready: env.Metrics.ConnectionReady.With(labels), failures: env.Metrics.ConnectionFailuresTotal.With(labels)}
-}
-
-// report shows a readiness report; a nil connection has no external system.
-func (c *connection) report(err error) {
-	if c == nil {
-		return
-	}
-	connections.Lock()
-	defer connections.Unlock()
-	if c.works, c.fails = err == nil, err != nil; c.fails {
-		c.failures.Inc()
-	}
-	c.show()
-}
-
-// show lets no partition hide the failure of another. The caller holds the lock.
-func (c *connection) show() {
-	works, fails := c.works, c.fails
-	for _, other := range c.siblings {
-		works, fails = works || other.works, fails || other.fails
-	}
-	if works && !fails {
-		c.ready.Set(1)
-	} else {
-		c.ready.Set(0)
-	}
-}
-
 // linkConnections tells those of some tasks their siblings.
 func linkConnections(tasks []*Task) {
-	steps := map[revision.Identity][]*connection{}
+	steps := map[revision.Identity][]*operator.Connection{}
 	for _, t := range tasks {
-		if e, is := t.work.(*emitter); is && e.link != nil {
-			steps[t.identity] = append(steps[t.identity], e.link)
-		} else if n, is := t.work.(*ingestor); is && n.link != nil {
-			steps[t.identity] = append(steps[t.identity], n.link)
+		external, is := t.work.(operator.External)
+		if is && external.Connection() != nil {
+			steps[t.identity] = append(steps[t.identity], external.Connection())
 		}
 	}
-	connections.Lock()
-	defer connections.Unlock()
 	for _, siblings := range steps {
-		for _, c := range siblings {
-			c.siblings = siblings
-		}
-		siblings[0].show()
+		operator.ShareGauge(siblings)
 	}
 }
 
@@ -131,7 +69,7 @@ var policies = map[revision.ErrorAction]string{
 	revision.ErrorActionIgnore: metric.PolicyIgnore, revision.ErrorActionLog: metric.PolicyLog, revision.ErrorActionSend: metric.PolicySend,
 }
 
-func newErrorCounter(env *Environment, identity revision.Identity, action revision.ErrorAction) *errorCounter {
+func newErrorCounter(env *operator.Environment, identity revision.Identity, action revision.ErrorAction) *errorCounter {
 	return &errorCounter{
 		family: env.Metrics.MessageErrorsTotal, known: map[string]prometheus.Counter{},
 		labels: metric.MessageErrorLabels{
@@ -141,13 +79,13 @@ func newErrorCounter(env *Environment, identity revision.Identity, action revisi
 }
 
 // add counts the failed rows of a batch, by runs of one operation.
-func (c *errorCounter) add(failed []failedRow) {
+func (c *errorCounter) add(failed []FailedRow) {
 	for start := 0; start < len(failed); {
 		end := start + 1
-		for end < len(failed) && failed[end].operation == failed[start].operation {
+		for end < len(failed) && failed[end].Operation == failed[start].Operation {
 			end++
 		}
-		c.of(failed[start].operation).Add(float64(end - start))
+		c.of(failed[start].Operation).Add(float64(end - start))
 		start = end
 	}
 }

@@ -2,9 +2,8 @@ package node
 
 import (
 	"nervix/generated/metric"
-	"nervix/generated/revision"
 	"nervix/runtime/budget"
-	"nervix/runtime/connector"
+	"nervix/runtime/node/operator"
 )
 
 // accounts are what a node holds, by purpose. They are open while the task is started.
@@ -26,10 +25,10 @@ type accounts struct {
 // openAccounts opens the accounts that the node needs.
 func (t *Task) openAccounts() {
 	open := func(kind string) *budget.Account {
-		return t.env.Budget.Open(kind, t.env.Revision.Domain, ownerOf(t.identity))
+		return t.env.Budget.Open(kind, t.env.Revision.Domain, operator.OwnerOf(t.identity))
 	}
 	t.accounts.routes, t.accounts.scratch = open(metric.HoldingRoutes), open(metric.HoldingRoutes)
-	if t.progress != nil {
+	if t.Progress() != nil {
 		t.accounts.intake = open(metric.HoldingIntake)
 	}
 	if t.stateful != nil {
@@ -43,16 +42,6 @@ func (t *Task) openAccounts() {
 	}
 }
 
-// holding accounts what the client library of a node holds.
-func (e *Environment) holding(identity revision.Identity) connector.Holding {
-	return func(read func() int64) (stop func()) {
-		return e.Budget.Watch(metric.HoldingClients, e.Revision.Domain, ownerOf(identity), read)
-	}
-}
-
-// ownerOf names a node in the accounts.
-func ownerOf(identity revision.Identity) string { return identity.Kind.String() + " " + identity.Name }
-
 // closeAccounts ends the accounts after everything is settled.
 func (t *Task) closeAccounts() {
 	for _, account := range [...]*budget.Account{t.accounts.intake, t.accounts.relays, t.accounts.routes, t.accounts.state, t.accounts.scratch} {
@@ -62,7 +51,7 @@ func (t *Task) closeAccounts() {
 
 // accountRoutes brings the account of the routes up to date.
 func (t *Task) accountRoutes() {
-	routes := t.work.unpublished()
+	routes := t.work.Unpublished()
 	for b := range t.buffers() {
 		routes += b.buffer.Bytes()
 	}

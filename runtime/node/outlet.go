@@ -15,6 +15,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/forward"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
 )
@@ -25,7 +26,7 @@ import (
 // An outlet to consumers is attached even if they are DETACHED. The relay over there then acknowledges as that of a
 // single node does.
 type Outlet struct {
-	noHooks
+	operator.NoHooks
 	Task   *Task
 	Sender *forward.Sender
 	// produced is the relay whose producers publish into the inbox; nil for an outlet of the owner.
@@ -46,7 +47,7 @@ type asked struct {
 }
 
 // NewOutlet makes the outlet of a channel. See forward.Port.NewSender for skipsWait.
-func NewOutlet(env *Environment, port *forward.Port, c forward.Channel, skipsWait func() bool) *Outlet {
+func NewOutlet(env *operator.Environment, port *forward.Port, c forward.Channel, skipsWait func() bool) *Outlet {
 	source := env.Relay(c.Relay)
 	o := &Outlet{Task: newChannelTask(env, c), Sender: port.NewSender(c, env.Shape(c.Relay), skipsWait), probes: map[uint64]*asked{}}
 	consumer := &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, o.Task.notify), Attached: !o.Task.forSubscribers, Subscribed: o.Task.forSubscribers}
@@ -61,7 +62,7 @@ func NewOutlet(env *Environment, port *forward.Port, c forward.Channel, skipsWai
 }
 
 // newChannelTask makes the task of an inlet or an outlet. It goes by the name of its relay.
-func newChannelTask(env *Environment, c forward.Channel) *Task {
+func newChannelTask(env *operator.Environment, c forward.Channel) *Task {
 	t := newTask(env, revision.Identity{Kind: revision.NodeKindRelay, Name: c.Relay})
 	t.forSubscribers = c.Role == message.RoleWatched
 	return t
@@ -79,7 +80,7 @@ func (o *Outlet) serves(need Needs) bool { return Needs(o.Task.asked.Load())&nee
 // joinedBytes bounds a joined batch. Beyond it, the bytes of a delivery cost far more than its offer and answer.
 const joinedBytes = 1 << 20
 
-func (o *Outlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.Array) {
+func (o *Outlet) Consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.Array) {
 	for _, parts := range o.gather(b) {
 		o.sendJoined(ctx, parts)
 	}
@@ -106,13 +107,13 @@ func (o *Outlet) gather(b *batch.Batch) [][]*batch.Batch {
 func (o *Outlet) sendJoined(ctx context.Context, parts []*batch.Batch) {
 	b, err := batch.Concat(parts)
 	if err != nil {
-		o.Task.internal(err, 0)
+		o.Task.host.Internal(err, 0)
 		return
 	}
 	// The other node would learn too late that a row is abandoned. A copy of a state gets all that its owner has.
 	retained := o.serves(needsPositions)
 	if retained && o.Task.inputs[0].relay.State() == nil {
-		if b = o.Task.withoutAbandoned(b); b.Rows == 0 {
+		if b = o.Task.host.withoutAbandoned(b); b.Rows == 0 {
 			return
 		}
 	}
@@ -136,7 +137,7 @@ func (o *Outlet) send(ctx context.Context, b *batch.Batch, positions bool, await
 	}
 	failed := err != nil && lost+awaited > 0
 	if failed && !o.failing && ctx.Err() == nil {
-		o.Task.general(report.GeneralError, err, lost+awaited)
+		o.Task.host.General(report.GeneralError, err, lost+awaited)
 	}
 	o.failing = failed || o.failing && b == nil
 }
@@ -148,9 +149,9 @@ func (o *Outlet) countLost(rows int) {
 	}
 }
 
-func (o *Outlet) start() { o.started.Store(true) }
+func (o *Outlet) Start() { o.started.Store(true) }
 
-func (o *Outlet) stop(err error) {
+func (o *Outlet) Stop(err error) {
 	for _, b := range o.Sender.Unsent() {
 		o.countLost(b.Rows)
 		o.Task.lost += b.Rows

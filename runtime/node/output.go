@@ -12,6 +12,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 )
@@ -37,8 +38,8 @@ type output struct {
 	tuple []datatype.Type
 	// ranking is nil unless the route of a window has ORDER BY.
 	ranking *ranking
-	failed  *errorRoute
-	sent    *edge
+	failed  *ErrorRoute
+	sent    *operator.Edge
 	// activated is when the cadence of a generator began; nil elsewhere, and before.
 	activated *int64
 	// partial is the shape of PARTIAL_OUTPUT when this is the send side of an error route.
@@ -50,19 +51,19 @@ func (t *Task) namePaths() {
 	routes := map[*relay.Relay]int{}
 	for out := range t.buffered() {
 		out.name = fmt.Sprintf("%s %d", out.target.Name, routes[out.target])
-		out.path = uint32(xxh3.HashString(ownerOf(t.identity) + " " + out.name))
+		out.path = uint32(xxh3.HashString(operator.OwnerOf(t.identity) + " " + out.name))
 		routes[out.target]++
 	}
 }
 
 // run constructs the output of the selected rows and takes over their shares.
-func (o *output) run(ctx context.Context, r *rows) {
+func (o *output) run(ctx context.Context, r *operator.Rows) {
 	// No row overtakes those that are postponed, unless it must be in the write that acknowledges its source.
 	if len(o.task.postponed) > 0 && (!o.task.staging || !o.task.persisting) {
-		o.task.postponed = append(o.task.postponed, postponed{o, r.fork()})
+		o.task.postponed = append(o.task.postponed, postponed{o, r.Fork()})
 		return
 	}
-	result, err := o.construct.Run(&o.task.machine, &r.frame)
+	result, err := o.construct.Run(&o.task.machine, &r.Frame)
 	if err != nil {
 		o.runHalves(ctx, r, err)
 		return
@@ -70,39 +71,39 @@ func (o *output) run(ctx context.Context, r *rows) {
 	if o.order != nil && o.failOversized(ctx, r, result.Columns) {
 		return
 	}
-	o.failed.handle(ctx, r, &result)
+	o.failed.Handle(ctx, r, &result)
 	columns := result.Columns
 	if o.order != nil {
-		columns = append(columns, r.orderOf(result.Selected)...)
+		columns = append(columns, orderOf(r, result.Selected)...)
 	}
-	chunk := r.gather(o.target.Schema, columns, result.Selected)
+	chunk := r.Gather(o.target.Schema, columns, result.Selected)
 	switch {
 	case o.keys != nil && chunk.Rows > 0:
-		o.addKeyed(ctx, chunk, r.beside(chunk, result.Selected))
+		o.addKeyed(ctx, chunk, beside(r, chunk, result.Selected))
 		return
 	case o.unbranched:
 		chunk.Keys = batch.Keys{}
 	}
-	o.add(ctx, chunk)
+	o.Add(ctx, chunk)
 }
 
 // beside returns the output of the selected rows together with what it was made from.
-func (r *rows) beside(chunk *batch.Batch, selected []int32) *rows {
-	both := &rows{low: chunk.Low, high: chunk.High, marks: chunk.Marks, keys: chunk.Keys, acks: chunk.Acks}
-	both.frame.Rows, both.frame.Now = chunk.Rows, r.frame.Now
-	both.frame.Input = columnar.TakeAll(r.frame.Input, selected)
-	both.frame.State = spread(r.frame.State, r.frame.Rows, selected)
-	both.frame.Output = chunk.Columns
+func beside(r *operator.Rows, chunk *batch.Batch, selected []int32) *operator.Rows {
+	both := &operator.Rows{Low: chunk.Low, High: chunk.High, Marks: chunk.Marks, Keys: chunk.Keys, Acks: chunk.Acks}
+	both.Frame.Rows, both.Frame.Now = chunk.Rows, r.Frame.Now
+	both.Frame.Input = columnar.TakeAll(r.Frame.Input, selected)
+	both.Frame.State = operator.Spread(r.Frame.State, r.Frame.Rows, selected)
+	both.Frame.Output = chunk.Columns
 	return both
 }
 
 // addKeyed gives every row of a chunk its new concrete branch and adds it. Rows without one fail in the branch that
 // they came from.
-func (o *output) addKeyed(ctx context.Context, chunk *batch.Batch, keyed *rows) {
-	result, err := o.keys.Run(&o.task.machine, &keyed.frame)
+func (o *output) addKeyed(ctx context.Context, chunk *batch.Batch, keyed *operator.Rows) {
+	result, err := o.keys.Run(&o.task.machine, &keyed.Frame)
 	if err != nil {
-		for _, part := range o.task.halves(keyed, err) {
-			o.addKeyed(ctx, part.gather(chunk.Schema, part.frame.Output, nil), part)
+		for _, part := range o.task.host.Halves(keyed, err) {
+			o.addKeyed(ctx, part.Gather(chunk.Schema, part.Frame.Output, nil), part)
 		}
 		return
 	}
@@ -111,9 +112,9 @@ func (o *output) addKeyed(ctx context.Context, chunk *batch.Batch, keyed *rows) 
 	}
 	if len(result.Errors) > 0 {
 		failed := failedRows(keyed, &result)
-		o.failed.apply(ctx, keyed, failed, columnar.TakeAll(chunk.Columns, rowsOf(failed)))
+		o.failed.Apply(ctx, keyed, failed, columnar.TakeAll(chunk.Columns, RowsOf(failed)))
 	}
-	chunk.Acks = keyed.acks
+	chunk.Acks = keyed.Acks
 	if result.Selected != nil {
 		chunk = chunk.Take(result.Selected)
 	}
@@ -122,11 +123,11 @@ func (o *output) addKeyed(ctx context.Context, chunk *batch.Batch, keyed *rows) 
 	if len(evictions) > 0 {
 		o.task.env.Evicted(evictions)
 	}
-	o.add(ctx, chunk)
+	o.Add(ctx, chunk)
 }
 
-// add buffers finished rows, or publishes them when the route has no buffer.
-func (o *output) add(ctx context.Context, chunk *batch.Batch) {
+// Add buffers finished rows, or publishes them when the route has no buffer.
+func (o *output) Add(ctx context.Context, chunk *batch.Batch) {
 	if chunk.Rows == 0 {
 		return
 	}
@@ -142,6 +143,9 @@ func (o *output) add(ctx context.Context, chunk *batch.Batch) {
 	o.buffer.Add(chunk, o.arrival())
 	o.flushDue(ctx)
 }
+
+// Relay implements operator.Route.
+func (o *output) Relay() *relay.Relay { return o.target }
 
 // arrival is the time from which the interval of a flush runs: now, or the last beat of the cadence that
 // began with the activation of a generator. A flush without a size is immediate and has no cadence.
@@ -172,24 +176,20 @@ func (o *output) flushAll(ctx context.Context) {
 	}
 }
 
-// mergedRows is the size up to which batches that leave together are joined into one: beyond it a copy
-// costs more than a batch more.
-const mergedRows = 1024
-
 func (o *output) publishPending(ctx context.Context, parts []*batch.Batch) {
-	most := mergedRows
+	most := operator.MergedRows
 	if o.order != nil {
 		most = math.MaxInt // rows of one flush are sorted together
 	}
 	defer clear(parts)
 	merged, err := batch.Merge(parts, most)
 	if err != nil {
-		o.task.internal(err, 0)
+		o.task.host.Internal(err, 0)
 		return
 	}
 	for _, pending := range merged {
 		if o.order != nil {
-			if pending = o.task.withoutAbandoned(pending); pending.Rows == 0 {
+			if pending = o.task.host.withoutAbandoned(pending); pending.Rows == 0 {
 				continue
 			}
 			pending = o.sorted(pending)
@@ -200,7 +200,7 @@ func (o *output) publishPending(ctx context.Context, parts []*batch.Batch) {
 
 // publish hands rows to the relay. An error means that the step or a consumer is ending; the relay has settled the rows.
 func (o *output) publish(ctx context.Context, b *batch.Batch) {
-	o.sent.count(b)
+	o.sent.Count(b)
 	o.task.moves.Add(1)
 	o.task.watch.Toward(o.target.Name)
 	parts := o.target.Partitions()
@@ -218,6 +218,6 @@ func (o *output) publish(ctx context.Context, b *batch.Batch) {
 func (o *output) publishTo(ctx context.Context, target *relay.Relay, b *batch.Batch) {
 	rows, acks := b.Rows, b.Acks // the relay takes the batch over
 	if err := target.Publish(ctx, b); err != nil {
-		o.task.loseUndelivered(ctx, acks.Unawaited(rows), err)
+		o.task.host.loseUndelivered(ctx, acks.Unawaited(rows), err)
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
 )
 
@@ -21,21 +22,21 @@ var errOversized = &failure.InvalidArgument{Operation: "row", Reason: "the value
 
 // refuseOversized returns nil when the node has room to keep computed values. Otherwise it returns a result in which
 // every row fails. The shares of the memory are small because saving state copies it several times.
-func (t *Task) refuseOversized(r *rows, kept []arrow.Array, operation program.Operation) *program.Result {
-	bytes, memory := columnar.Bytes(kept), t.env.Budget
-	if usual := int64(r.count()) * oversizedRow; bytes <= usual || memory == nil || bytes <= usual+oversizedFactor*columnar.Bytes(r.frame.Input) {
+func (h *Host) refuseOversized(r *operator.Rows, kept []arrow.Array, operation program.Operation) *program.Result {
+	bytes, memory := columnar.Bytes(kept), h.env.Budget
+	if usual := int64(r.Count()) * oversizedRow; bytes <= usual || memory == nil || bytes <= usual+oversizedFactor*columnar.Bytes(r.Frame.Input) {
 		return nil
 	}
-	more := t.accounts.oversized + bytes
-	if more+t.accounts.state.Bytes()+t.accounts.routes.Bytes() <= memory.Limit()/8 && more+memory.Reserved() <= memory.Limit()/2 {
-		t.accounts.oversized = more
+	more := h.accounts.oversized + bytes
+	if more+h.accounts.state.Bytes()+h.accounts.routes.Bytes() <= memory.Limit()/8 && more+memory.Reserved() <= memory.Limit()/2 {
+		h.accounts.oversized = more
 		return nil
 	}
 	refused := &program.Result{Selected: []int32{}}
 	for _, column := range kept {
 		refused.Columns = append(refused.Columns, columnar.Slice(column, 0, 0))
 	}
-	for _, half := range r.frame.Halves() {
+	for _, half := range r.Frame.Halves() {
 		for _, row := range half {
 			refused.Errors = append(refused.Errors, program.RowError{Row: row, Index: -1, Operation: operation, Failure: errOversized})
 		}
@@ -45,26 +46,26 @@ func (t *Task) refuseOversized(r *rows, kept []arrow.Array, operation program.Op
 
 // keepValues computes the values that a transform keeps of its rows, and leaves the failed rows out. It reports false
 // when it has settled the rows, or passed them to process in parts.
-func (t *Task) keepValues(ctx context.Context, r *rows, values *program.Values, operation program.Operation, to transform) (program.Result, bool) {
-	result, err := values.Run(&t.machine, &r.frame)
+func (h *Host) keepValues(ctx context.Context, r *operator.Rows, values *program.Values, operation program.Operation, to operator.Transform) (program.Result, bool) {
+	result, err := values.Run(&h.machine, &r.Frame)
 	if err != nil {
-		for _, part := range t.halves(r, err) {
-			to.process(ctx, part)
+		for _, part := range h.Halves(r, err) {
+			to.Process(ctx, part)
 		}
 		return result, false
 	}
-	if refused := t.refuseOversized(r, result.Columns, operation); refused != nil {
+	if refused := h.refuseOversized(r, result.Columns, operation); refused != nil {
 		result = *refused
 	}
-	r.restrictRoutes(ctx, t, &result)
+	h.FailRoutes(ctx, r, &result)
 	return result, true
 }
 
 // failOversized fails the rows of a route that has no room to keep their values, and reports whether it did.
-func (o *output) failOversized(ctx context.Context, r *rows, kept []arrow.Array) bool {
-	refused := o.task.refuseOversized(r, kept, program.OperationSet)
+func (o *output) failOversized(ctx context.Context, r *operator.Rows, kept []arrow.Array) bool {
+	refused := o.task.host.refuseOversized(r, kept, program.OperationSet)
 	if refused != nil {
-		o.failed.apply(ctx, r, failedRows(r, refused), nil)
+		o.failed.Apply(ctx, r, failedRows(r, refused), nil)
 	}
 	return refused != nil
 }

@@ -102,7 +102,7 @@ func (t *Task) ownResults(b *batch.Batch) *batch.Batch {
 	pieces := b.Partitions(t.part.Count)
 	for number, piece := range pieces {
 		if piece != nil && number != t.part.Number {
-			t.discarded(piece.Rows, ack.ErrStopped)
+			t.host.Discarded(piece.Rows, ack.ErrStopped)
 			piece.Acks.Resolve(nil)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
 )
 
@@ -30,21 +31,21 @@ func (b *processorBuilder) ranking(route *revision.Route) *ranking {
 		descending[1+key] = true
 	}
 	return &ranking{
-		plan: route.Ranking, keys: b.values(&route.Ranking.Keys, finished, program.OperationWindow),
+		plan: route.Ranking, keys: b.Values(&route.Ranking.Keys, finished, program.OperationWindow),
 		order: columnar.RowOrder{NullsLast: true, Descending: descending},
 	}
 }
 
 // rank is run for a route with a ranking. The rows are whole windows. Their order holds the number of the window, and
 // then the grouped values.
-func (o *output) rank(ctx context.Context, r *rows) {
+func (o *output) rank(ctx context.Context, r *operator.Rows) {
 	parts := o.candidates(ctx, r, nil)
 	if len(parts) == 0 {
 		return
 	}
 	all, err := batch.Concat(parts)
 	if err != nil {
-		o.task.internal(err, r.count())
+		o.task.host.Internal(err, r.Count())
 		return
 	}
 	plan, width := o.ranking.plan, o.target.Schema.NumFields()
@@ -64,41 +65,41 @@ func (o *output) rank(ctx context.Context, r *rows) {
 		all.Columns[*plan.Column] = columnar.Fixed(arrow.PrimitiveTypes.Int64, all.Rows, nil, arrow.GetBytes(ranks))
 	}
 	for _, chunk := range all.Split(slices.Collect(slices.Chunk(kept, mostEmissions))...) {
-		o.add(ctx, chunk)
+		o.Add(ctx, chunk)
 	}
 }
 
 // candidates appends the finished rows that pass WHERE. Behind their columns stands what they are sorted by.
-func (o *output) candidates(ctx context.Context, r *rows, parts []*batch.Batch) []*batch.Batch {
-	result, err := o.construct.Run(&o.task.machine, &r.frame)
+func (o *output) candidates(ctx context.Context, r *operator.Rows, parts []*batch.Batch) []*batch.Batch {
+	result, err := o.construct.Run(&o.task.machine, &r.Frame)
 	var keys program.Result
 	finished := r
-	if err == nil && result.Rows(&r.frame) > 0 {
+	if err == nil && result.Rows(&r.Frame) > 0 {
 		if result.Selected != nil {
-			finished = &rows{frame: r.frame.Take(result.Selected), keys: r.keys.Take(result.Selected), order: r.orderOf(result.Selected)}
-			finished.low, finished.high = batch.TakeTimes(r.low, r.high, result.Selected)
+			finished = &operator.Rows{Frame: r.Frame.Take(result.Selected), Keys: r.Keys.Take(result.Selected), Order: orderOf(r, result.Selected)}
+			finished.Low, finished.High = batch.TakeTimes(r.Low, r.High, result.Selected)
 		}
-		frame := program.Frame{Rows: finished.frame.Rows, Now: r.frame.Now}
+		frame := program.Frame{Rows: finished.Frame.Rows, Now: r.Frame.Now}
 		frame.Output = result.Columns
 		keys, err = o.ranking.keys.Run(&o.task.machine, &frame)
 	}
 	if err != nil {
-		for _, part := range o.task.halves(r, err) {
+		for _, part := range o.task.host.Halves(r, err) {
 			parts = o.candidates(ctx, part, parts)
 		}
 		return parts
 	}
-	o.failed.handle(ctx, r, &result)
+	o.failed.Handle(ctx, r, &result)
 	if len(keys.Errors) > 0 {
 		failed := failedRows(finished, &keys)
-		o.failed.apply(ctx, finished, failed, columnar.TakeAll(result.Columns, rowsOf(failed)))
+		o.failed.Apply(ctx, finished, failed, columnar.TakeAll(result.Columns, RowsOf(failed)))
 	}
-	if result.Rows(&r.frame) == len(keys.Errors) {
+	if result.Rows(&r.Frame) == len(keys.Errors) {
 		return parts
 	}
-	order := columnar.TakeAll(finished.order, keys.Selected)
+	order := columnar.TakeAll(finished.Order, keys.Selected)
 	columns := slices.Concat(columnar.TakeAll(result.Columns, keys.Selected), order[:1], keys.Columns, order[1:])
-	return append(parts, finished.gather(o.target.Schema, columns, keys.Selected))
+	return append(parts, finished.Gather(o.target.Schema, columns, keys.Selected))
 }
 
 func ascending(count int) []int32 {

@@ -9,22 +9,23 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/flush"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
 )
 
 // reorderer gives every row the tuple that it is sorted by. The rows wait in the buffers of the
 // routes, which sort what they release. Those that it took over are stored as results of its write-ahead state.
 type reorderer struct {
-	noHooks
-	noRows
+	operator.NoHooks
+	operator.NoRows
 	task *Task
 	plan *revision.Reorderer
 	by   *program.Values
 }
 
-func (b *processorBuilder) VisitReorderer(plan *revision.Reorderer) transform {
+func (b *processorBuilder) VisitReorderer(plan *revision.Reorderer) operator.Transform {
 	schemas := b.inputSide()
-	o := &reorderer{task: b.task, plan: plan, by: b.values(&plan.By, schemas, program.OperationReorder)}
+	o := &reorderer{task: b.task, plan: plan, by: b.Values(&plan.By, schemas, program.OperationReorder)}
 	b.routes(schemas, b.env.Clock)
 	for _, out := range b.task.outputs {
 		out.reorder(plan)
@@ -33,29 +34,29 @@ func (b *processorBuilder) VisitReorderer(plan *revision.Reorderer) transform {
 	return o
 }
 
-func (restorers) VisitReorderer(*revision.Reorderer) restoredTransform { return noState{} }
-func (sideRelays) VisitReorderer(*revision.Reorderer) []uint32         { return nil }
+func (restorers) VisitReorderer(*revision.Reorderer) operator.RestoredTransform { return noState{} }
+func (sideRelays) VisitReorderer(*revision.Reorderer) []uint32                  { return nil }
 
-func (o *reorderer) savedPart() savedTransform { return noState{} }
-func (o *reorderer) takeState() stoppedState   { return noState{} }
-func (o *reorderer) holds() (int, int64)       { return 0, 0 }
+func (o *reorderer) SavedPart() operator.SavedTransform { return noState{} }
+func (o *reorderer) TakeState() operator.StoppedState   { return noState{} }
+func (o *reorderer) Holds() (int, int64)                { return 0, 0 }
 
-func (o *reorderer) sameAs(next transform) bool {
+func (o *reorderer) SameAs(next operator.Transform) bool {
 	other, same := next.(*reorderer)
 	return same && o.plan.By.Equal(&other.plan.By)
 }
 
-// adopt has nothing to take: MAX TIME is part of the flush policy of the routes.
-func (o *reorderer) adopt(transform) {}
+// Adopt has nothing to take: MAX TIME is part of the flush policy of the routes.
+func (o *reorderer) Adopt(operator.Transform) {}
 
-func (o *reorderer) process(ctx context.Context, r *rows) {
-	result, whole := o.task.keepValues(ctx, r, o.by, program.OperationReorder, o)
-	if !whole || r.count() == 0 {
+func (o *reorderer) Process(ctx context.Context, r *operator.Rows) {
+	result, whole := o.task.host.keepValues(ctx, r, o.by, program.OperationReorder, o)
+	if !whole || r.Count() == 0 {
 		return
 	}
 	// The order in which the source had the rows says nothing about lateness any more.
-	r.order, r.marks = result.Columns, nil
-	o.task.fanOut(ctx, r)
+	r.Order, r.Marks = result.Columns, nil
+	o.task.host.FanOut(ctx, r)
 }
 
 // reorder makes a route sort what leaves its buffer. No row waits longer than MAX TIME, which runs
@@ -85,21 +86,21 @@ func (o *output) tuples(stored []arrow.Array, rows int) []arrow.Array {
 }
 
 // orderOf returns the tuples of the rows that passed a route.
-func (r *rows) orderOf(selected []int32) []arrow.Array {
-	if selected == nil || len(selected) == r.count() {
-		return r.order
+func orderOf(r *operator.Rows, selected []int32) []arrow.Array {
+	if selected == nil || len(selected) == r.Count() {
+		return r.Order
 	}
-	if r.frame.Selection == nil {
-		return columnar.TakeAll(r.order, selected)
+	if r.Frame.Selection == nil {
+		return columnar.TakeAll(r.Order, selected)
 	}
 	positions, at := make([]int32, len(selected)), int32(0)
 	for i, row := range selected {
-		for r.frame.Selection[at] != row {
+		for r.Frame.Selection[at] != row {
 			at++
 		}
 		positions[i] = at
 	}
-	return columnar.TakeAll(r.order, positions)
+	return columnar.TakeAll(r.Order, positions)
 }
 
 // sorted sorts buffered rows by the tuples behind their columns, which it removes. Rows of one

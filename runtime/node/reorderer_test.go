@@ -14,6 +14,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/node/nodetest"
 )
 
 func reordering(maxTime int64, policy revision.Flush) *revision.Processor {
@@ -22,7 +23,7 @@ func reordering(maxTime int64, policy revision.Flush) *revision.Processor {
 	return &revision.Processor{
 		Inputs: []revision.Input{{Relay: 0}}, Routes: []revision.Route{route},
 		Operation: &revision.Reorderer{MaxTime: maxTime, By: revision.Values{
-			Registers: 1, Blocks: []revision.Block{{Instructions: benchLoad(0, revision.ColumnSourceInput, 1, datatype.KindI64)}},
+			Registers: 1, Blocks: []revision.Block{{Instructions: nodetest.Load(0, revision.ColumnSourceInput, 1, datatype.KindI64)}},
 		}},
 	}
 }
@@ -43,7 +44,7 @@ func TestReordererSortsWhatItReleases(t *testing.T) {
 			require.Equal(t, 3, d.retained())
 			d.at(101)
 			require.Equal(t, []string{"a 1, a 2, a 3"}, d.published(1))
-			require.Equal(t, "<nil>, <nil>", outcomes(first))
+			require.Equal(t, "<nil>, <nil>", nodetest.Outcomes(first))
 			d.feed(0, order{"a", 0})
 			d.at(201)
 			require.Equal(t, []string{"a 0"}, d.published(1), "a late row is not compared with rows that left")
@@ -76,7 +77,7 @@ func TestReordererHoldsUntilTheEnd(t *testing.T) {
 	var left *ack.Root
 	require.NoError(t, d.task.Call(t.Context(), func(context.Context) { left = d.feed(0, order{"b", 9}) }))
 	d.task.Stop(ack.ErrStopped)
-	require.Equal(t, "<nil>", outcomes(left))
+	require.Equal(t, "<nil>", nodetest.Outcomes(left))
 	require.Equal(t, 1, d.task.TakeState().Size().Rows)
 }
 
@@ -111,7 +112,7 @@ func TestReordererProperty(t *testing.T) {
 		}
 		require.Equal(rt, want, got)
 		for _, root := range roots {
-			require.NotContains(rt, outcomes(root), "open")
+			require.NotContains(rt, nodetest.Outcomes(root), "open")
 		}
 	})
 }

@@ -11,54 +11,42 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/clock"
 	"nervix/runtime/node/flush"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
 )
 
-// Pace tells how many records a replay may feed at once, so that the results are those of records that came one by one.
-type Pace uint8
-
-// The paces, from the fastest one.
-const (
-	// ByBatch feeds records of different times together.
-	ByBatch Pace = iota
-	// ByInstant feeds only records of the same time together, because a node reads the clock.
-	ByInstant
-	// ByRecord feeds each record alone, because it may change what the next one meets.
-	ByRecord
-)
-
 // PaceOf returns the pace at which an ingestor of a graph is fed. With otherTimes its records arrive at other times
 // than their own.
-func PaceOf(tasks []*Task, from *Task, otherTimes bool) Pace {
+func PaceOf(tasks []*Task, from *Task, otherTimes bool) operator.Pace {
 	readers := slices.ContainsFunc(tasks, func(t *Task) bool { return t.states != nil })
 	keepsState := func(r *relay.Relay) bool { return r.State() != nil }
 	if from.evicts() || readers && reaches(tasks, from.buffered(), keepsState, map[*relay.Relay]bool{}) {
-		return ByRecord
+		return operator.ByRecord
 	}
 	if otherTimes && from.isAsked(needsMarks) {
-		return max(ByInstant, paceOfAll(tasks))
+		return max(operator.ByInstant, paceOfAll(tasks))
 	}
 	return paceOfAll(tasks)
 }
 
-func paceOfAll(tasks []*Task) Pace {
-	pace, delay := ByBatch, int64(0)
+func paceOfAll(tasks []*Task) operator.Pace {
+	pace, delay := operator.ByBatch, int64(0)
 	for _, t := range tasks {
-		if pace = max(pace, t.work.pace()); t.readsClock || t.states != nil || t.losesMarks(tasks) {
-			pace = max(pace, ByInstant)
+		if pace = max(pace, t.work.Pace()); t.readsClock || t.states != nil || t.losesMarks(tasks) {
+			pace = max(pace, operator.ByInstant)
 		}
 		delay = clock.Add(delay, t.delay())
 	}
 	// A branch that ends takes its rows out of the buffers.
 	if delay > 0 && slices.ContainsFunc(tasks, func(t *Task) bool { return t.mayEvictWithin(delay) }) {
-		return max(pace, ByInstant)
+		return max(pace, operator.ByInstant)
 	}
 	return pace
 }
 
 // Timeless reports whether no result of a graph depends on when its rows arrive.
-func Timeless(tasks []*Task) bool { return paceOfAll(tasks) == ByBatch }
+func Timeless(tasks []*Task) bool { return paceOfAll(tasks) == operator.ByBatch }
 
 // evicts reports whether a new branch of the graph can end another.
 func (t *Task) evicts() bool {
@@ -114,11 +102,9 @@ func (t *Task) delaying() (buffers []*flush.Buffer) {
 			buffers = append(buffers, in.collect.buffer)
 		}
 	}
-	if e, is := t.work.(*emitter); is {
-		buffers = append(buffers, e.buffer)
-	}
-	if n, is := transformOf[*inferencer](t); is {
-		buffers = append(buffers, n.buffer)
+	own, is := roleOf[operator.Buffering](t)
+	if is {
+		buffers = append(buffers, own.Buffer())
 	}
 	return buffers
 }
@@ -145,8 +131,9 @@ func (t *Task) Begin(ctx context.Context, timeless bool) {
 			buffer.SetPolicy(revision.Flush{})
 		}
 	}
-	if t.progress != nil {
-		t.progress.Open()
+	progress := t.Progress()
+	if progress != nil {
+		progress.Open()
 	}
 	close(t.ended)
 	t.start(ctx, func() {})
@@ -239,7 +226,7 @@ func (t *Task) ReportEvicted() {
 	if t.evicted == 0 {
 		return
 	}
-	t.report(report.Warning, report.Event{
+	t.host.report(report.Warning, report.Event{
 		Kind: report.RowLoss, Rows: t.evicted, Code: report.CodeOf(ack.ErrEvicted), Message: fmt.Sprintf("%d waiting row(s) were discarded: their branch has expired or was evicted", t.evicted),
 	})
 	t.evicted = 0
@@ -250,7 +237,7 @@ func (t *Task) Empty(ctx context.Context) {
 	for i := range t.inputs {
 		t.processCollected(ctx, i)
 	}
-	t.work.flush(ctx)
+	t.work.Flush(ctx)
 	t.flushRoutes(ctx)
 }
 

@@ -12,6 +12,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/node/outbox"
 	"nervix/runtime/store/nodestate"
 )
@@ -49,7 +50,7 @@ func (t *Task) release(ctx context.Context) {
 			next.Rows = t.ownResults(next.Rows)
 		}
 		if next.Rows != nil {
-			next.Route.(*output).add(ctx, next.Rows)
+			next.Route.(*output).Add(ctx, next.Rows)
 		}
 	}
 }
@@ -63,7 +64,7 @@ func (t *Task) attempt(r *outbox.Result) *batch.Batch {
 		if w, is := transformOf[*windowProcessor](t); is && r.Owed() > 0 {
 			w.windows.ChangeAll(t.clock.Now()) // its groups count as emitted
 		}
-		t.discarded(r.Owed(), ack.ErrStopped)
+		t.host.Discarded(r.Owed(), ack.ErrStopped)
 		c.outbox.Remove(r)
 		return nil
 	}
@@ -113,7 +114,7 @@ func (o *output) Table(r *outbox.Result) nodestate.Named {
 	}
 	fields, columns := o.savedFields(), nodestate.IntegerColumns(outbox.ResultHead.NumFields(), cells)
 	if key := o.task.key; key != nil {
-		keys := branchColumns(key, batch.Keys{Table: r.Rows.Keys.Table, Row: distinct}, len(distinct))
+		keys := operator.BranchColumns(key, batch.Keys{Table: r.Rows.Keys.Table, Row: distinct}, len(distinct))
 		columns = append(columns, paddedKeys(keys, r.Count)...)
 	}
 	columns = append(columns, r.Rows.Columns...)
@@ -221,4 +222,26 @@ func (t *Task) revive(columns []arrow.Array, branches []int64, r *outbox.Result)
 		keys[row] = living.Key(int(places[i]))
 	}
 	return tableOf(keys)
+}
+
+// tableOf builds the keys of emitted rows.
+func tableOf(list []*branch.Key) batch.Keys {
+	if list[0] == nil {
+		return batch.Keys{}
+	}
+	ordinals := make(map[*branch.Key]uint32, len(list))
+	keys := batch.Keys{Row: make([]uint32, len(list)), Table: make([]*branch.Key, 0, len(list))}
+	for i, key := range list {
+		ordinal, known := ordinals[key]
+		if !known {
+			ordinal = uint32(len(keys.Table))
+			ordinals[key] = ordinal
+			keys.Table = append(keys.Table, key)
+		}
+		keys.Row[i] = ordinal
+	}
+	if len(keys.Table) == 1 {
+		keys.Row = nil
+	}
+	return keys
 }

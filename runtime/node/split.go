@@ -6,14 +6,14 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/runtime/batch"
-	"nervix/runtime/columnar"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
 )
 
-// halves takes over rows for which a program gave an error. If they were too large together, it returns the parts that
+// Halves takes over rows for which a program gave an error. If they were too large together, it returns the parts that
 // the caller processes in their place. Otherwise it settles them.
-func (t *Task) halves(r *rows, err error) (parts []*rows) {
-	shared := r.scriptFailure
+func (h *Host) Halves(r *operator.Rows, err error) (parts []*operator.Rows) {
+	shared := r.ScriptFailure
 	if shared == nil {
 		shared = new(error)
 	}
@@ -24,30 +24,17 @@ func (t *Task) halves(r *rows, err error) (parts []*rows) {
 		err = *shared // an endless loop would else fill the memory once for each row
 	}
 	if !errors.Is(err, program.ErrSplit) {
-		t.failAll(r, err)
+		h.FailAll(r, err)
 		return nil
 	}
 	before := 0
-	for _, selected := range r.frame.Halves() {
-		part := r.part(selected, before)
-		part.scriptFailure = shared
+	for _, selected := range r.Frame.Halves() {
+		part := r.Part(selected, before)
+		part.ScriptFailure = shared
 		parts, before = append(parts, part), before+len(selected)
 	}
 	return parts
 }
-
-// part returns neighbours among the selected rows, with their shares. before counts the selected rows in front of them.
-func (r *rows) part(selected []int32, before int) *rows {
-	part := &rows{frame: r.frame.Take(selected), marks: batch.TakeMarks(r.marks, selected), keys: r.keys.Take(selected), acks: r.acks.Copy(selected)}
-	part.low, part.high = batch.TakeTimes(r.low, r.high, selected)
-	for _, column := range r.order {
-		part.order = append(part.order, columnar.Slice(column, before, before+len(selected)))
-	}
-	return part
-}
-
-// tooMany reports whether rows must be split before each gets its own copy of so many bytes.
-func tooMany(rows, bytes int) bool { return rows > 1 && rows*bytes > program.MaximumBatch }
 
 // widestKey returns the text of the largest branch key in bytes.
 func widestKey(keys batch.Keys) (widest int) {
@@ -62,14 +49,14 @@ func widestKey(keys batch.Keys) (widest int) {
 	return widest
 }
 
-// failAll settles rows for which a program gave no result, because the task ends, by a failed function or by a defect.
-func (t *Task) failAll(r *rows, err error) {
+// FailAll settles rows for which a program gave no result, because the task ends, by a failed function or by a defect.
+func (h *Host) FailAll(r *operator.Rows, err error) {
 	if errors.Is(err, failure.CodeExecutionStopped) {
-		t.giveUpRows(r.acks, r.count(), err)
+		h.GiveUpRows(r.Acks, r.Count(), err)
 		return
 	}
-	t.internal(err, r.count())
-	r.acks.Resolve(err)
+	h.Internal(err, r.Count())
+	r.Acks.Resolve(err)
 }
 
 // maximumPersisted bounds the results of a change whose rows had to be split. They are stored in one write with the state,
@@ -81,13 +68,13 @@ var errTooLargeToPersist = &failure.InvalidArgument{Operation: "batch", Reason: 
 // postponed are rows of a route that wait for the end of a change, when their parts can be published one by one.
 type postponed struct {
 	out  *output
-	rows *rows
+	rows *operator.Rows
 }
 
-// runHalves constructs the output of rows for which the route gave an error; see halves.
-func (o *output) runHalves(ctx context.Context, r *rows, err error) {
+// runHalves constructs the output of rows for which the route gave an error; see Halves.
+func (o *output) runHalves(ctx context.Context, r *operator.Rows, err error) {
 	t := o.task
-	for _, part := range t.halves(r, err) {
+	for _, part := range t.host.Halves(r, err) {
 		switch {
 		case !t.staging:
 			o.run(ctx, part)
@@ -97,13 +84,13 @@ func (o *output) runHalves(ctx context.Context, r *rows, err error) {
 		case t.persistBytes < maximumPersisted:
 			o.run(ctx, part)
 		default:
-			failed := make([]failedRow, part.frame.Rows)
+			failed := make([]FailedRow, part.Frame.Rows)
 			for row := range failed {
-				failed[row] = failedRow{
-					row: int32(row), code: "evaluation", operation: program.OperationSet.String(), index: -1, cause: errTooLargeToPersist, share: part.acks.Remove(row),
+				failed[row] = FailedRow{
+					Row: int32(row), Code: "evaluation", Operation: program.OperationSet.String(), Index: -1, Cause: errTooLargeToPersist, Share: part.Acks.Remove(row),
 				}
 			}
-			o.failed.apply(ctx, part, failed, nil)
+			o.failed.Apply(ctx, part, failed, nil)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/node/dedup"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/node/outbox"
 	"nervix/runtime/partition"
 	"nervix/runtime/store/nodestate"
@@ -16,60 +17,44 @@ import (
 
 // State is what a stopped processor leaves to its successor. It has one owner at a time.
 type State struct {
-	transform  stoppedState
+	transform  operator.StoppedState
 	writeAhead *writeAhead
 	name       string // of the transform's state
 	branch     string // of its step; empty for none
 }
 
-// Size is what a state holds. Rows are lost if it is discarded.
-type Size struct {
-	Windows, Rows int
-	Bytes         int64
-}
-
-// stoppedState is the part of a State that belongs to one kind of processor.
-type stoppedState interface {
-	// passTo lets a task that has not started continue from the state, whose name allows that. It returns false,
-	// and changes nothing, when the state would mean something else to that task all the same.
-	passTo(t *Task, carry statename.Carry) bool
-	size() Size
-	// discard unpins the branches.
-	discard()
-}
-
 // noState is the state of a transform that has none beside its write-ahead state.
 type noState struct{}
 
-func (noState) passTo(*Task, statename.Carry) bool                 { return true }
-func (noState) size() Size                                         { return Size{} }
-func (noState) discard()                                           {}
+func (noState) PassTo(operator.Transform, statename.Carry) bool    { return true }
+func (noState) Size() operator.Size                                { return operator.Size{} }
+func (noState) Discard()                                           {}
 func (noState) Capture(bool) nodestate.Changes                     { return nodestate.Changes{} }
 func (noState) Saving(bool, error)                                 {}
 func (noState) Shape() (nodestate.Shape, map[string]*arrow.Schema) { return nodestate.Shape{}, nil }
 func (noState) Add(nodestate.Section)                              {}
-func (noState) finish(*branch.Cited) stoppedState                  { return noState{} }
+func (noState) Finish(*branch.Cited) operator.StoppedState         { return noState{} }
 
 // TakeState returns the state of a stopped task; nil when its kind has none, or it has never got it.
 func (t *Task) TakeState() *State {
 	if t.writeAhead == nil || t.Awaits() {
 		return nil
 	}
-	return &State{t.stateful.takeState(), t.writeAhead, t.meaning.Text, t.branchName}
+	return &State{t.stateful.TakeState(), t.writeAhead, t.meaning.Text, t.branchName}
 }
 
 // Size returns what the state holds, with the results that no consumer has taken.
-func (s *State) Size() Size {
-	size := s.transform.size()
+func (s *State) Size() operator.Size {
+	size := s.transform.Size()
 	s.writeAhead.mu.Lock()
 	defer s.writeAhead.mu.Unlock()
 	rows, bytes := s.writeAhead.outbox.Unsent()
-	return Size{size.Windows, size.Rows + rows, size.Bytes + bytes}
+	return operator.Size{Windows: size.Windows, Rows: size.Rows + rows, Bytes: size.Bytes + bytes}
 }
 
 // PassTo lets a task that has not started continue from the state. It returns what had to be purged, because it
 // would mean something else to that task.
-func (s *State) PassTo(t *Task) (purged Size) {
+func (s *State) PassTo(t *Task) (purged operator.Size) {
 	if t.writeAhead == nil {
 		return s.Purge() // the name is now that of another kind
 	}
@@ -77,8 +62,8 @@ func (s *State) PassTo(t *Task) (purged Size) {
 	s.writeAhead.mu.Lock()
 	defer s.writeAhead.mu.Unlock()
 	s.writeAhead.outbox.SkipWait()
-	if carry, continues := statename.Continues(s.name, t.meaning); continues && s.transform.passTo(t, carry) {
-		return Size{}
+	if carry, continues := statename.Continues(s.name, t.meaning); continues && s.transform.PassTo(t.work.(*processor).Transform, carry) {
+		return operator.Size{}
 	}
 	return s.Purge()
 }
@@ -89,27 +74,27 @@ func (s *State) SharesBranch(in *revision.ExecutionRevision, planned *revision.N
 }
 
 // Follow purges the retained rows of a node that does not run if its plan means something else now, and returns them.
-func (s *State) Follow(in *revision.ExecutionRevision, planned *revision.Node) (purged Size) {
+func (s *State) Follow(in *revision.ExecutionRevision, planned *revision.Node) (purged operator.Size) {
 	s.branch = branchOf(in, planned)
-	if _, continues := statename.Continues(s.name, meaningOf(planned)); continues || s.transform.size().Rows == 0 {
-		return Size{}
+	if _, continues := statename.Continues(s.name, meaningOf(planned)); continues || s.transform.Size().Rows == 0 {
+		return operator.Size{}
 	}
 	return s.Purge()
 }
 
 // Purge empties the state of the transform and returns what it held. Finished results stay.
-func (s *State) Purge() Size {
-	size := s.transform.size()
-	s.transform.discard()
+func (s *State) Purge() operator.Size {
+	size := s.transform.Size()
+	s.transform.Discard()
 	s.transform = noState{}
 	return size
 }
 
 // Discard ends the state and tells what it held. Results on their way are told if they fail, from any goroutine.
-func (s *State) Discard(lost func(Size)) {
+func (s *State) Discard(lost func(operator.Size)) {
 	size := s.Purge()
 	s.writeAhead.mu.Lock()
-	size.Rows += s.writeAhead.outbox.Discard(func(rows int) { lost(Size{Rows: rows}) })
+	size.Rows += s.writeAhead.outbox.Discard(func(rows int) { lost(operator.Size{Rows: rows}) })
 	s.writeAhead.mu.Unlock()
 	lost(size)
 }
@@ -119,7 +104,7 @@ func (t *Task) Saved() nodestate.Part {
 	if t.writeAhead == nil {
 		return nil
 	}
-	return savedPart{t.writeAhead, t.stateful.savedPart()}
+	return savedPart{t.writeAhead, t.stateful.SavedPart()}
 }
 
 // SavesAfterStop reports whether sources may still wait for a write of the state when the task has stopped. Its
@@ -128,7 +113,7 @@ func (t *Task) SavesAfterStop() bool { return t.writeAhead != nil && t.needs == 
 
 // Restoring collects the saved state of one processor.
 type Restoring struct {
-	transform  restoredTransform
+	transform  operator.RestoredTransform
 	writeAhead *writeAhead
 	results    *outbox.Restoring
 	cited      *branch.Cited
@@ -141,28 +126,20 @@ type Restoring struct {
 	convert func(table string, saved nodestate.Table) nodestate.Table
 }
 
-// restoredTransform collects the part that belongs to one kind of processor.
-type restoredTransform interface {
-	// Shape returns the columns of the entries, and those of the named tables.
-	Shape() (nodestate.Shape, map[string]*arrow.Schema)
-	Add(from nodestate.Section)
-	finish(cited *branch.Cited) stoppedState
-}
-
 // Saves reports whether a node is a processor with saved state.
 func Saves(in *revision.ExecutionRevision, planned *revision.Node) bool {
 	return restorerOf(in, planned) != nil
 }
 
-func restorerOf(in *revision.ExecutionRevision, planned *revision.Node) restoredTransform {
+func restorerOf(in *revision.ExecutionRevision, planned *revision.Node) operator.RestoredTransform {
 	if plan, is := planned.Plan.(*revision.Processor); is {
-		return revision.VisitProcessorOperation[restoredTransform](plan.Operation, restorers{in, planned})
+		return revision.VisitProcessorOperation[operator.RestoredTransform](plan.Operation, restorers{in, planned})
 	}
 	return nil
 }
 
 // NewRestoring begins a restore. It returns nil for a node that saves nothing.
-func NewRestoring(env *Environment, planned *revision.Node) *Restoring {
+func NewRestoring(env *operator.Environment, planned *revision.Node) *Restoring {
 	transform := restorerOf(env.Revision, planned)
 	if transform == nil {
 		return nil
@@ -171,11 +148,11 @@ func NewRestoring(env *Environment, planned *revision.Node) *Restoring {
 }
 
 // NewSalvaging begins a restore of the finished results and positions alone, which outlive a change of meaning.
-func NewSalvaging(env *Environment, planned *revision.Node) *Restoring {
+func NewSalvaging(env *operator.Environment, planned *revision.Node) *Restoring {
 	return newRestoring(env, planned, noState{}, "", branch.NewCited(nil, 0))
 }
 
-func newRestoring(env *Environment, planned *revision.Node, transform restoredTransform, name string, cited *branch.Cited) *Restoring {
+func newRestoring(env *operator.Environment, planned *revision.Node, transform operator.RestoredTransform, name string, cited *branch.Cited) *Restoring {
 	c := newWriteAhead()
 	_, part := partition.Parse(planned.Identity.Name)
 	return &Restoring{
@@ -238,7 +215,7 @@ func (r *Restoring) State(wentBack bool) *State {
 	if r.part.Count > 1 {
 		divideResults(r.writeAhead.outbox, r.part, r.branch)
 	}
-	transform := r.transform.finish(r.cited)
+	transform := r.transform.Finish(r.cited)
 	if w, is := transform.(stoppedWindows); is && r.part.Number >= r.savedAmong {
 		w.windows.Late = 0 // the first heir goes on with the count
 	}
@@ -264,9 +241,20 @@ func meaningOf(planned *revision.Node) *revision.StateMeaning {
 }
 
 // transformOf returns the transform of a task if it is a processor of kind T.
-func transformOf[T transform](t *Task) (found T, is bool) {
+func transformOf[T operator.Transform](t *Task) (found T, is bool) {
 	if p, isProcessor := t.work.(*processor); isProcessor {
-		found, is = p.transform.(T)
+		found, is = p.Transform.(T)
+	}
+	return found, is
+}
+
+// roleOf returns the operation of a task, or the transform of a processor, if that has a role.
+func roleOf[T any](t *Task) (found T, is bool) {
+	p, isProcessor := t.work.(*processor)
+	if isProcessor {
+		found, is = p.Transform.(T)
+	} else {
+		found, is = t.work.(T)
 	}
 	return found, is
 }

@@ -2,12 +2,10 @@ package node
 
 import (
 	"context"
-	"errors"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
@@ -16,27 +14,28 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
-	"nervix/runtime/report"
 	"nervix/runtime/stopwatch"
-	"nervix/runtime/watermark"
 )
 
 // Task is the goroutine of one node: it takes batches from the inboxes, runs the operation, wakes
 // for deadlines and serves requests between batches.
 type Task struct {
-	env *Environment
+	env *operator.Environment
+	// host is the task itself, as its operation sees it.
+	host *Host
 	// identity is that of the declared step. unit also names the partition, which is part.
 	identity, unit revision.Identity
 	part           partition.Part
-	work           operation
+	work           operator.Operation
 	notices        *connector.Notices // nil without a source, a sink or EMIT EACH
 	// source, timed and stateful are the other roles of the operation; nil where it has none.
-	source   source
-	timed    timed
-	stateful stateful
+	source   operator.Source
+	timed    operator.Timed
+	stateful operator.Stateful
 	clock    clock.Clock // of the operation's deadlines
 	outputs  []*output
 	// errors are the send sides of error and timeout routes; they buffer like outputs but take no rows of
@@ -48,12 +47,10 @@ type Task struct {
 	readsClock bool
 	// overtaken tells that the input of a replay has ended, and that no window waits for what the task retains.
 	overtaken bool
-	// undated are the marks that the batches of an ingestor share; see arrive.
-	undated []int64
 	// unbuilt is nil until an error record could not be built.
 	unbuilt atomic.Pointer[unbuiltRows]
 	// rows are those of the batch in process.
-	rows rows
+	rows operator.Rows
 	// states is nil without materialized dependencies.
 	states    *dependencies
 	inherited []inherited
@@ -76,10 +73,6 @@ type Task struct {
 	// results knows the stored results that are on their way, if the task expects them to wait for a clock.
 	results ack.Window
 
-	// progress is that of the source of an ingestor; nil elsewhere.
-	progress *watermark.Source
-	// listens tells that other cluster nodes run the same ingestor.
-	listens bool
 	// forSubscribers tells that the task carries rows to subscriptions, whose loss is not that of records.
 	forSubscribers bool
 	// needs are those of the task, and asked those of the tasks downstream. See Link.
@@ -123,7 +116,7 @@ type input struct {
 	relay    *relay.Relay
 	consumer *relay.Consumer
 	where    *program.Filter
-	received *edge // nil for inlets and outlets
+	received *operator.Edge // nil for inlets and outlets
 	collect  timedBuffer
 }
 
@@ -136,8 +129,9 @@ type request struct {
 // requestQueue bounds the requests that wait for a busy node.
 const requestQueue = 16
 
-func newTask(env *Environment, unit revision.Identity) *Task {
+func newTask(env *operator.Environment, unit revision.Identity) *Task {
 	t := &Task{env: env, identity: unit, unit: unit, clock: env.Clock, watch: stopwatch.New()}
+	t.host = (*Host)(t)
 	t.identity.Name, t.part = partition.Parse(unit.Name)
 	t.unrouted = newErrorCounter(env, t.identity, revision.ErrorActionLog)
 	t.notify, t.requests, t.ended = make(chan struct{}, 1), make(chan request, requestQueue), make(chan struct{})
@@ -180,7 +174,7 @@ func (t *Task) start(ctx context.Context, cancel context.CancelFunc) {
 	}
 	t.cancel, t.machine.Work = cancel, budget.Work{Done: ctx.Done(), Account: t.accounts.scratch}
 	if !t.awaited.wanted {
-		t.work.start()
+		t.work.Start()
 	}
 }
 
@@ -202,18 +196,18 @@ func (t *Task) Stop(err error) {
 		in.relay.Detach(in.consumer)
 	}
 	for _, in := range t.inputs {
-		t.giveUpAll(in.consumer.Inbox.Close(), err)
+		t.host.GiveUpAll(in.consumer.Inbox.Close(), err)
 	}
 	if t.states != nil {
 		t.states.stop(err)
 	}
 	t.forget()
-	t.work.stop(err)
+	t.work.Stop(err)
 	for b := range t.buffers() {
-		t.giveUpAll(b.buffer.TakeAll(), err)
+		t.host.GiveUpAll(b.buffer.TakeAll(), err)
 	}
 	t.closeAccounts()
-	t.reportLoss(err)
+	t.host.reportLoss(err)
 }
 
 // Refuse attaches a stopped task again, so that the rows for it fail until the returned function is called. A relay
@@ -263,7 +257,7 @@ func (t *Task) Flush(ctx context.Context) error {
 			t.processCollected(ctx, i)
 		}
 		t.states.retry(ctx)
-		t.work.flush(ctx)
+		t.work.Flush(ctx)
 		t.awaitWrite(ctx)
 		t.flushRoutes(ctx)
 		t.measure()
@@ -293,10 +287,10 @@ func (t *Task) drop(keys []*branch.Key) {
 		return
 	}
 	for b := range t.buffers() {
-		t.giveUpAll(b.buffer.Drop(keys), ack.ErrEvicted)
+		t.host.GiveUpAll(b.buffer.Drop(keys), ack.ErrEvicted)
 	}
 	t.states.drop(keys)
-	t.work.drop(keys)
+	t.work.Drop(keys)
 }
 
 // Idle reports whether nothing is decoded, queued, processed or buffered. It looks in the order in which rows move.
@@ -347,14 +341,14 @@ func (t *Task) activity() (busy bool, unpolled int, moves uint64) {
 	if t.source == nil {
 		return false, 0, 0
 	}
-	return t.source.activity()
+	return t.source.Activity()
 }
 
 func (t *Task) deadline() (int64, bool) {
 	if t.timed == nil {
 		return 0, false
 	}
-	return t.timed.deadline()
+	return t.timed.Deadline()
 }
 
 // holds returns the rows and the bytes of the state.
@@ -362,7 +356,7 @@ func (t *Task) holds() (rows int, bytes int64) {
 	if t.stateful == nil {
 		return 0, 0
 	}
-	return t.stateful.holds()
+	return t.stateful.Holds()
 }
 
 func (t *Task) run(ctx context.Context) {
@@ -375,7 +369,7 @@ func (t *Task) run(ctx context.Context) {
 		return
 	}
 	if t.stateful != nil {
-		t.locked(t.stateful.forgetEnded)
+		t.locked(t.stateful.ForgetEnded)
 	}
 	t.release(ctx)
 	t.processInherited(ctx)
@@ -436,16 +430,20 @@ func (t *Task) step(ctx context.Context) bool {
 		worked = true
 		t.moves.Add(1)
 		if in.received != nil {
-			in.received.count(b)
+			in.received.Count(b)
 		}
 		t.adoptOffered(ctx) // after Take: the batch may be younger than the change
 		t.take(ctx, i, b)
 	}
 	if worked {
 		t.worked++
-	} else if t.source != nil && t.source.poll(ctx) {
-		worked = true
-		t.moves.Add(1)
+	} else if t.source != nil {
+		var rows int
+		rows, worked = t.source.Poll(ctx)
+		if worked {
+			t.worked += rows
+			t.moves.Add(1)
+		}
 	}
 	t.measure()
 	t.working.Store(false)
@@ -483,7 +481,7 @@ func (t *Task) tick(ctx context.Context) {
 			return
 		}
 		now := t.clock.Now()
-		if deadline > now || !t.timed.tick(ctx, now) || ctx.Err() != nil {
+		if deadline > now || !t.timed.Tick(ctx, now) || ctx.Err() != nil {
 			return
 		}
 	}
@@ -510,30 +508,14 @@ func (t *Task) sleep() time.Duration {
 func (t *Task) measure() {
 	pending, stored, bytes := t.writeAhead.measure()
 	if t.stateful != nil {
-		rows, state := t.stateful.holds()
+		rows, state := t.stateful.Holds()
 		t.retained.Store(int64(stored + rows))
 		t.accounts.state.Set(state + bytes)
 	}
-	pending += t.work.held()
+	pending += t.work.Held()
 	for b := range t.buffers() {
 		pending += b.buffer.Rows()
 	}
 	t.pending.Store(int64(pending))
 	t.accountRoutes()
-}
-
-// internal reports a defect that affected whole batches. A program that ended with the task is none.
-func (t *Task) internal(err error, count int) {
-	if errors.Is(err, failure.CodeExecutionStopped) {
-		t.lose(count, err)
-		return
-	}
-	if t.staging && t.persisting {
-		t.lose(count, err) // no source brings them again
-	}
-	kind := report.InternalError
-	if errors.Is(err, failure.CodeScriptFailed) {
-		kind = report.GeneralError // the fault is in the code of a user
-	}
-	t.general(kind, err, count)
 }

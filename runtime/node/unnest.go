@@ -11,6 +11,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
 )
 
@@ -32,7 +33,7 @@ type unnester struct {
 	unread []uint32
 }
 
-func (b *processorBuilder) unnester(lists []uint32) transform {
+func (b *processorBuilder) unnester(lists []uint32) operator.Transform {
 	schemas := b.inputSide()
 	schemas.Input = &revision.Schema{Fields: slices.Clone(b.input.Fields)}
 	for _, column := range lists {
@@ -56,12 +57,12 @@ func (b *processorBuilder) unnester(lists []uint32) transform {
 	return u
 }
 
-func (u *unnester) sameAs(next transform) bool {
+func (u *unnester) SameAs(next operator.Transform) bool {
 	other, same := next.(*unnester)
 	return same && slices.Equal(u.lists, other.lists)
 }
 
-func (u *unnester) adopt(next transform) { u.unread = next.(*unnester).unread }
+func (u *unnester) Adopt(next operator.Transform) { u.unread = next.(*unnester).unread }
 
 // elements names the rows of a part: each by the row that holds its lists, and by its number in them.
 type elements struct {
@@ -70,14 +71,14 @@ type elements struct {
 	bytes   int
 }
 
-func (u *unnester) process(ctx context.Context, r *rows) {
-	repeated := r.frame
-	repeated.Input = slices.Clone(r.frame.Input)
+func (u *unnester) Process(ctx context.Context, r *operator.Rows) {
+	repeated := r.Frame
+	repeated.Input = slices.Clone(r.Frame.Input)
 	for _, column := range slices.Concat(u.lists, u.unread) {
 		repeated.Input[column] = nil
 	}
 	var part elements
-	for _, row := range slices.Concat(r.frame.Halves()...) {
+	for _, row := range slices.Concat(r.Frame.Halves()...) {
 		length, bytes, even := u.measure(r, row)
 		if !even {
 			u.publish(ctx, r, &repeated, &part)
@@ -91,20 +92,20 @@ func (u *unnester) process(ctx context.Context, r *rows) {
 				continue
 			}
 			if u.publish(ctx, r, &repeated, &part); ctx.Err() != nil {
-				u.task.failAll(r, &failure.ExecutionStopped{})
+				u.task.host.FailAll(r, &failure.ExecutionStopped{})
 				return
 			}
 		}
 	}
 	u.publish(ctx, r, &repeated, &part)
-	r.acks.Resolve(nil)
+	r.Acks.Resolve(nil)
 }
 
 // measure returns the length of the lists of a row and the mean bytes of an element of each together. A null is an
 // empty list.
-func (u *unnester) measure(r *rows, row int32) (length, bytes int, even bool) {
+func (u *unnester) measure(r *operator.Rows, row int32) (length, bytes int, even bool) {
 	for i, column := range u.lists {
-		list, count := r.frame.Input[column].(array.ListLike), 0
+		list, count := r.Frame.Input[column].(array.ListLike), 0
 		if list.IsValid(int(row)) {
 			from, to := list.ValueOffsets(int(row))
 			count = int(to - from)
@@ -130,48 +131,48 @@ func rowBytes(frame *program.Frame, row int) (bytes int) {
 }
 
 // publish runs the routes over a part and begins the next.
-func (u *unnester) publish(ctx context.Context, r *rows, repeated *program.Frame, part *elements) {
+func (u *unnester) publish(ctx context.Context, r *operator.Rows, repeated *program.Frame, part *elements) {
 	if len(part.parents) == 0 {
 		return
 	}
 	made := u.repeat(r, repeated, part.parents)
-	made.acks = r.acks.Items(part.parents, part.numbers)
+	made.Acks = r.Acks.Items(part.parents, part.numbers)
 	places := make([]int32, len(part.parents))
 	for _, column := range u.lists {
-		list := r.frame.Input[column].(array.ListLike)
+		list := r.Frame.Input[column].(array.ListLike)
 		for i, parent := range part.parents {
 			first, _ := list.ValueOffsets(int(parent))
 			places[i] = int32(first) + int32(part.numbers[i])
 		}
-		made.frame.Input[column] = columnar.Take(list.ListValues(), places)
+		made.Frame.Input[column] = columnar.Take(list.ListValues(), places)
 	}
 	*part = elements{} // the shares keep the numbers
-	u.task.fanOut(ctx, made)
+	u.task.host.FanOut(ctx, made)
 	for out := range u.task.buffered() {
 		out.makeRoom(ctx)
 	}
-	r.acks.Alive()
+	r.Acks.Alive()
 }
 
 // repeat returns copies of rows, without their shares and lists.
-func (u *unnester) repeat(r *rows, repeated *program.Frame, parents []int32) *rows {
-	made := &rows{frame: repeated.Take(parents), marks: batch.TakeMarks(r.marks, parents), keys: r.keys.Take(parents)}
-	made.low, made.high = batch.TakeTimes(r.low, r.high, parents)
+func (u *unnester) repeat(r *operator.Rows, repeated *program.Frame, parents []int32) *operator.Rows {
+	made := &operator.Rows{Frame: repeated.Take(parents), Marks: batch.TakeMarks(r.Marks, parents), Keys: r.Keys.Take(parents)}
+	made.Low, made.High = batch.TakeTimes(r.Low, r.High, parents)
 	for _, column := range u.unread {
-		made.frame.Input[column] = columnar.Nulls(arrow.FixedWidthTypes.Boolean, len(parents))
+		made.Frame.Input[column] = columnar.Nulls(arrow.FixedWidthTypes.Boolean, len(parents))
 	}
 	return made
 }
 
 // fail hands a row whose lists differ in length to the error policy of every route, with nulls for the elements.
-func (u *unnester) fail(ctx context.Context, r *rows, repeated *program.Frame, row int32) {
+func (u *unnester) fail(ctx context.Context, r *operator.Rows, repeated *program.Frame, row int32) {
 	failed := u.repeat(r, repeated, []int32{row})
-	failed.acks = r.acks.Copy([]int32{row})
-	failed.acks.Fork(1)
+	failed.Acks = r.Acks.Copy([]int32{row})
+	failed.Acks.Fork(1)
 	for _, column := range u.lists {
-		failed.frame.Input[column] = columnar.Nulls(r.frame.Input[column].(array.ListLike).ListValues().DataType(), 1)
+		failed.Frame.Input[column] = columnar.Nulls(r.Frame.Input[column].(array.ListLike).ListValues().DataType(), 1)
 	}
-	failed.restrictRoutes(ctx, u.task, &program.Result{
+	u.task.host.FailRoutes(ctx, failed, &program.Result{
 		Errors: []program.RowError{{Index: -1, Operation: program.OperationUnnest, Failure: errUneven}},
 	})
 }

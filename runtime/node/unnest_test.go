@@ -15,18 +15,19 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/dedup"
+	"nervix/runtime/node/nodetest"
 	"nervix/runtime/store/nodestate"
 )
 
 // unnesting makes orders of rows whose amount is a list.
 func unnesting(t *testing.T) *driven {
-	env, clock := benchEnvironment(t)
+	env, clock := nodetest.Environment(t)
 	lists := *env.Revision.Schemas[0].Clone()
 	lists.Fields[1].Type = datatype.Type{Kind: datatype.KindVec, Element: &datatype.Type{Kind: datatype.KindI64}}
 	env.Revision.Schemas = append(env.Revision.Schemas, lists)
 	return driveIn(t, env, clock, &revision.Processor{
 		Inputs: []revision.Input{{}}, Schema: uint32(len(env.Revision.Schemas) - 1), Operation: &revision.Junction{Unnest: []uint32{1}},
-		Routes: []revision.Route{{Relay: 1, Construction: benchInherit(2)}},
+		Routes: []revision.Route{{Relay: 1, Construction: nodetest.Inherit(2)}},
 	})
 }
 
@@ -53,7 +54,7 @@ func TestARecordIsAcknowledgedWhenAllItsElementsAre(t *testing.T) {
 	d := unnesting(t)
 	root, published := d.feedLists(nil, order{"a", 0}, order{"b", -1})
 	require.Empty(t, published)
-	require.Equal(t, "<nil>, <nil>", outcomes(root))
+	require.Equal(t, "<nil>, <nil>", nodetest.Outcomes(root))
 
 	root, published = d.feedLists(nil, order{"a", 2}, order{"b", 0}, order{"c", 3})
 	require.Len(t, published, 1)
@@ -63,9 +64,9 @@ func TestARecordIsAcknowledgedWhenAllItsElementsAre(t *testing.T) {
 	b.Acks.Remove(3).Resolve(errors.New("refused"))
 	last := b.Acks.Remove(1)
 	b.Acks.Resolve(nil)
-	require.Equal(t, "open", outcomes(root))
+	require.Equal(t, "open", nodetest.Outcomes(root))
 	last.Resolve(nil)
-	require.Equal(t, "<nil>, <nil>, refused", outcomes(root))
+	require.Equal(t, "<nil>, <nil>, refused", nodetest.Outcomes(root))
 }
 
 func TestALongListLeavesInBoundedParts(t *testing.T) {
@@ -79,11 +80,11 @@ func TestALongListLeavesInBoundedParts(t *testing.T) {
 				require.Equal(t, next, value)
 				next++
 			}
-			require.Equal(t, "open", outcomes(root))
+			require.Equal(t, "open", nodetest.Outcomes(root))
 			b.Acks.Resolve(nil)
 		}
 		require.Equal(t, o.amount, next)
-		require.Equal(t, "<nil>", outcomes(root))
+		require.Equal(t, "<nil>", nodetest.Outcomes(root))
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zeebo/xxh3"
 
+	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
 	"nervix/runtime/watermark"
 )
@@ -33,7 +34,13 @@ type Source struct {
 func (t *Task) Follow(sources []Source, redated bool) { t.followed, t.redated = sources, redated }
 
 // Progress returns that of an ingestor; nil for other nodes.
-func (t *Task) Progress() *watermark.Source { return t.progress }
+func (t *Task) Progress() *watermark.Source {
+	origin, is := t.work.(operator.Origin)
+	if !is {
+		return nil
+	}
+	return origin.Progress()
+}
 
 // Link tells the tasks of a graph what lies upstream and downstream of them. It may be called while they run.
 func Link(tasks []*Task) {
@@ -57,8 +64,10 @@ func Link(tasks []*Task) {
 	}
 	for _, t := range tasks {
 		t.counted.Store(counted[t])
-		if t.asked.Store(uint32(asked[t])); t.progress != nil {
-			t.progress.Want(asked[t]&needsProgress != 0)
+		t.asked.Store(uint32(asked[t]))
+		progress := t.Progress()
+		if progress != nil {
+			progress.Want(asked[t]&needsProgress != 0)
 		}
 	}
 }
@@ -111,8 +120,10 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task) *upstream {
 				}
 			}
 		}
-		if found.hops = append(found.hops, hop{task: at}); at.progress != nil {
-			found.add(Source{at.identity.Name, at.progress, at.progress.Dated()})
+		found.hops = append(found.hops, hop{task: at})
+		progress := at.Progress()
+		if progress != nil {
+			found.add(Source{at.identity.Name, progress, progress.Dated()})
 		}
 	}
 	visit(t)

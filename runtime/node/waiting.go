@@ -8,6 +8,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 )
 
@@ -27,7 +28,7 @@ func (t *Task) TakeWaiting() *Waiting {
 	t.forget()
 	r := &Waiting{from: t}
 	keep := func(list *[]inherited, input int, b *batch.Batch) {
-		if rest := t.withoutAwaited(b); rest.Rows > 0 {
+		if rest := t.host.withoutAwaited(b); rest.Rows > 0 {
 			*list = append(*list, inherited{input, rest})
 			r.rows, r.bytes = r.rows+rest.Rows, r.bytes+columnar.Bytes(rest.Columns)
 		}
@@ -37,8 +38,9 @@ func (t *Task) TakeWaiting() *Waiting {
 			keep(&r.parked, p.Tag.input, p.Batch)
 		}
 	}
-	if e, is := t.work.(*emitter); is {
-		e.diversion.take(func(input int, b *batch.Batch) { keep(&r.aside, input, b) })
+	sink, is := t.work.(operator.Sink)
+	if is {
+		sink.TakeAside(func(input int, b *batch.Batch) { keep(&r.aside, input, b) })
 	}
 	if r.rows == 0 {
 		return nil
@@ -47,7 +49,7 @@ func (t *Task) TakeWaiting() *Waiting {
 }
 
 // withoutAwaited settles the shares of a batch and returns the rows that no source awaits, which may be none.
-func (t *Task) withoutAwaited(b *batch.Batch) *batch.Batch {
+func (h *Host) withoutAwaited(b *batch.Batch) *batch.Batch {
 	kept := make([]int32, 0, b.Rows)
 	for row := range b.Rows {
 		if share := b.Acks.Row(row); share.Awaited() {
@@ -74,10 +76,10 @@ func (r *Waiting) PassTo(successors []*Task) {
 		}
 	}
 	r.pass(r.parked, inputs, func(t *Task, each inherited) { t.inherited = append(t.inherited, each) })
-	r.pass(r.aside, inputs, func(t *Task, each inherited) { t.work.(*emitter).diversion.add(each) })
+	r.pass(r.aside, inputs, func(t *Task, each inherited) { t.work.(operator.Sink).SetAside(each.input, each.batch) })
 	r.from.lost = 0 // Stop has reported these
-	r.from.lose(r.rows, ack.ErrStopped)
-	r.from.reportLoss(ack.ErrStopped)
+	r.from.host.lose(r.rows, ack.ErrStopped)
+	r.from.host.reportLoss(ack.ErrStopped)
 }
 
 // pass divides batches among the inputs that read the partitions of their relays now.

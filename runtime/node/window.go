@@ -14,6 +14,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/node/window"
 	"nervix/runtime/program"
 	"nervix/runtime/watermark"
@@ -22,7 +23,7 @@ import (
 // windowProcessor aggregates the rows of each concrete branch over windows.
 // Emissions of all branches that one input batch or tick causes leave together.
 type windowProcessor struct {
-	noHooks
+	operator.NoHooks
 	task      *Task
 	plan      *revision.WindowProcessor
 	arguments *program.Values
@@ -48,42 +49,42 @@ type windowProcessor struct {
 	step int64
 }
 
-func (w *windowProcessor) process(ctx context.Context, r *rows) {
-	result, whole := w.task.keepValues(ctx, r, w.arguments, program.OperationWindow, w)
+func (w *windowProcessor) Process(ctx context.Context, r *operator.Rows) {
+	result, whole := w.task.host.keepValues(ctx, r, w.arguments, program.OperationWindow, w)
 	if !whole {
 		return
 	}
 	from := w.task.upstream.Load()
-	w.readClock(r.frame.Now, from)
+	w.readClock(r.Frame.Now, from)
 	late := w.windows.Late
 	refused, beyond := w.windows.Add(window.Rows{
-		Arguments: result.Columns, Selection: r.frame.Selection, Count: r.count(), Branches: r.keys, Times: r.low, Marks: r.marks, Pin: w.task.taking,
+		Arguments: result.Columns, Selection: r.Frame.Selection, Count: r.Count(), Branches: r.Keys, Times: r.Low, Marks: r.Marks, Pin: w.task.taking,
 		Undated: from.undated,
-	}, r.frame.Now)
-	w.noteRows(r.frame.Now, beyond)
+	}, r.Frame.Now)
+	w.noteRows(r.Frame.Now, beyond)
 	if w.windows.Late > late {
 		w.lateRows.Add(float64(w.windows.Late - late))
 		w.task.late.Store(w.windows.Late)
 	}
 	w.fail(ctx, r, refused, w.task.outputs)
-	r.acks.Resolve(nil)
-	w.emit(ctx, r.frame.Now, &r.frame, w.task.outputs)
+	r.Acks.Resolve(nil)
+	w.emit(ctx, r.Frame.Now, &r.Frame, w.task.outputs)
 }
 
 // fail gives rows or emissions to the message policy of each of some routes.
-func (w *windowProcessor) fail(ctx context.Context, r *rows, list []window.Failed, routes []*output) {
+func (w *windowProcessor) fail(ctx context.Context, r *operator.Rows, list []window.Failed, routes []*output) {
 	if len(list) == 0 {
 		return
 	}
-	failed := make([]failedRow, len(list))
+	failed := make([]FailedRow, len(list))
 	for i, f := range list {
-		failed[i] = failedRow{row: f.Row, code: "evaluation", operation: program.OperationWindow.String(), index: f.Argument, fields: w.plan.Arguments.Fields, cause: f.Cause}
+		failed[i] = FailedRow{Row: f.Row, Code: "evaluation", Operation: program.OperationWindow.String(), Index: f.Argument, Fields: w.plan.Arguments.Fields, Cause: f.Cause}
 		if f.Cause == window.ErrLate {
-			failed[i].code, failed[i].fields = string(failure.CodeLateRow), nil
+			failed[i].Code, failed[i].Fields = string(failure.CodeLateRow), nil
 		}
 	}
 	for _, out := range routes {
-		out.failed.apply(ctx, r, failed, nil)
+		out.failed.Apply(ctx, r, failed, nil)
 	}
 }
 
@@ -94,7 +95,7 @@ func (w *windowProcessor) state(completing []int32, keys batch.Keys, from *progr
 		return nil, nil
 	}
 	if from != nil {
-		return spread(from.State, from.Rows, completing), nil
+		return operator.Spread(from.State, from.Rows, completing), nil
 	}
 	bound, err := w.task.states.read(keys)
 	if err != nil {
@@ -110,64 +111,64 @@ func (w *windowProcessor) emit(ctx context.Context, now int64, from *program.Fra
 	if count == 0 {
 		return
 	}
-	r := &rows{low: done.Low, high: done.High, keys: tableOf(done.Keys)}
-	r.frame.Rows, r.frame.Now, r.frame.Aggregate = count, now, aggregates
+	r := &operator.Rows{Low: done.Low, High: done.High, Keys: tableOf(done.Keys)}
+	r.Frame.Rows, r.Frame.Now, r.Frame.Aggregate = count, now, aggregates
 	if err == nil {
-		r.frame.State, err = w.state(done.Rows, r.keys, from)
+		r.Frame.State, err = w.state(done.Rows, r.Keys, from)
 	}
 	if err != nil {
-		w.task.internal(err, count)
+		w.task.host.Internal(err, count)
 		return
 	}
 	if w.keySchema != nil {
-		r.frame.Branch = branchColumns(w.keySchema, r.keys, count)
+		r.Frame.Branch = operator.BranchColumns(w.keySchema, r.Keys, count)
 	}
 	if failed := done.Failed; len(failed) > 0 {
 		w.fail(ctx, r, failed, routes)
-		r.frame.Selection = make([]int32, 0, count)
+		r.Frame.Selection = make([]int32, 0, count)
 		for row := range int32(count) {
 			if len(failed) > 0 && failed[0].Row == row {
 				failed = failed[1:]
 			} else {
-				r.frame.Selection = append(r.frame.Selection, row)
+				r.Frame.Selection = append(r.Frame.Selection, row)
 			}
 		}
 	}
-	if r.count() > 0 {
+	if r.Count() > 0 {
 		w.route(ctx, r, done.Windows, routes)
 	}
 }
 
 // route runs some routes over the rows of finished windows, which have no shares. A window is ranked as a whole.
-func (w *windowProcessor) route(ctx context.Context, r *rows, windows []int32, routes []*output) {
-	parts := []*rows{r}
-	if r.count() > mostEmissions && slices.ContainsFunc(routes, func(out *output) bool { return out.ranking == nil }) {
-		selected := r.frame.Selection
+func (w *windowProcessor) route(ctx context.Context, r *operator.Rows, windows []int32, routes []*output) {
+	parts := []*operator.Rows{r}
+	if r.Count() > mostEmissions && slices.ContainsFunc(routes, func(out *output) bool { return out.ranking == nil }) {
+		selected := r.Frame.Selection
 		if parts = nil; selected == nil {
-			selected = ascending(r.frame.Rows)
+			selected = ascending(r.Frame.Rows)
 		}
 		for some := range slices.Chunk(selected, mostEmissions) {
-			parts = append(parts, r.part(some, 0))
+			parts = append(parts, r.Part(some, 0))
 		}
 	}
 	for _, out := range routes {
 		if out.ranking == nil {
 			for _, part := range parts {
-				out.run(ctx, part.fork())
+				out.run(ctx, part.Fork())
 			}
 			continue
 		}
-		ranked := r.fork()
-		ranked.order = []arrow.Array{columnar.Fixed(arrow.PrimitiveTypes.Int32, len(windows), nil, arrow.GetBytes(windows))}
+		ranked := r.Fork()
+		ranked.Order = []arrow.Array{columnar.Fixed(arrow.PrimitiveTypes.Int32, len(windows), nil, arrow.GetBytes(windows))}
 		for _, accumulator := range w.plan.Groups {
-			ranked.order = append(ranked.order, r.frame.Aggregate[accumulator])
+			ranked.Order = append(ranked.Order, r.Frame.Aggregate[accumulator])
 		}
-		ranked.order = columnar.TakeAll(ranked.order, r.frame.Selection)
+		ranked.Order = columnar.TakeAll(ranked.Order, r.Frame.Selection)
 		out.rank(ctx, ranked)
 	}
 }
 
-func (w *windowProcessor) earliest() int64 {
+func (w *windowProcessor) Earliest() int64 {
 	switch {
 	case !w.plan.UntilEnd:
 		return w.windows.Earliest()
@@ -177,21 +178,21 @@ func (w *windowProcessor) earliest() int64 {
 	return watermark.None
 }
 
-// storesResults is true for all windows that hold their branches. The TTL may have passed, and only a stored result pins them on its way.
-func (w *windowProcessor) storesResults() bool {
+// StoresResults is true for all windows that hold their branches. The TTL may have passed, and only a stored result pins them on its way.
+func (w *windowProcessor) StoresResults() bool {
 	return w.windows.Pinned() || w.plan.Emit != nil || window.HoldsBranches(w.plan) && w.task.branches != nil
 }
 
-func (w *windowProcessor) holds() (int, int64)       { return w.windows.Size() }
-func (w *windowProcessor) savedPart() savedTransform { return w.windows }
-func (w *windowProcessor) forgetEnded()              { w.drop(w.windows.Evicted()) }
-func (w *windowProcessor) takeState() stoppedState   { return stoppedWindows{w.windows} }
+func (w *windowProcessor) Holds() (int, int64)                { return w.windows.Size() }
+func (w *windowProcessor) SavedPart() operator.SavedTransform { return w.windows }
+func (w *windowProcessor) ForgetEnded()                       { w.Drop(w.windows.Evicted()) }
+func (w *windowProcessor) TakeState() operator.StoppedState   { return stoppedWindows{w.windows} }
 
-func (w *windowProcessor) drop(keys []*branch.Key) {
-	w.task.discarded(w.windows.Drop(keys), ack.ErrEvicted)
+func (w *windowProcessor) Drop(keys []*branch.Key) {
+	w.task.host.Discarded(w.windows.Drop(keys), ack.ErrEvicted)
 }
 
-func (w *windowProcessor) stop(error) {
+func (w *windowProcessor) Stop(error) {
 	w.readClock(w.task.clock.Now(), w.task.upstream.Load())
 	if w.plan.Alignment != nil && !w.plan.UntilEnd {
 		w.followSources(w.task.upstream.Load())

@@ -10,24 +10,26 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/node/window"
 	"nervix/runtime/program"
 	"nervix/runtime/store/statename"
 )
 
-func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) transform {
+func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) operator.Transform {
 	origin := uint64(0)
 	if at := b.env.Revision.Origin; at != nil {
 		origin = at.Version
 	}
 	w := &windowProcessor{
-		task: b.task, plan: plan, arguments: b.values(&plan.Arguments, b.inputSide(), program.OperationWindow),
+		task: b.task, plan: plan, arguments: b.Values(&plan.Arguments, b.inputSide(), program.OperationWindow),
 		windows: window.NewSet(plan, origin), nextProbe: math.MinInt64, earliestProbe: math.MinInt64, nextTry: math.MinInt64,
 		step: int64(xxh3.HashSeed(b.planned.PlanIdentity, b.env.Revision.StartVersion)),
 	}
 	if plan.Emit != nil {
 		budget := b.env.Budget
-		b.task.notices, b.task.results.Free = newNotices(b.env, b.task.identity), func() int64 { return min(budget.Free(), mostUntaken) }
+		b.Notices()
+		b.task.results.Free = func() int64 { return min(budget.Free(), mostUntaken) }
 	}
 	b.task.needs = needsOf{}.VisitWindowProcessor(plan)
 	if plan.Width.Duration > 0 {
@@ -35,7 +37,7 @@ func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) 
 			Domain: b.env.Revision.Domain, TargetKind: b.task.identity.Kind.String(), Target: b.task.identity.Name,
 		})
 	}
-	w.keySchema = b.derivedRoutes(program.Schemas{Input: b.input, Branch: b.key, Aggregate: aggregateSchema(plan), State: b.state})
+	w.keySchema = b.DerivedRoutes(program.Schemas{Input: b.input, Branch: b.key, Aggregate: aggregateSchema(plan), State: b.State})
 	for i, out := range b.task.outputs {
 		out.ranking = b.ranking(&b.plan.Routes[i])
 	}
@@ -54,12 +56,12 @@ func aggregateSchema(plan *revision.WindowProcessor) *revision.Schema {
 
 func (sideRelays) VisitWindowProcessor(*revision.WindowProcessor) []uint32 { return nil }
 
-func (w *windowProcessor) sameAs(next transform) bool {
+func (w *windowProcessor) SameAs(next operator.Transform) bool {
 	other, same := next.(*windowProcessor)
 	return same && bytes.Equal(w.plan.StateFingerprint, other.plan.StateFingerprint)
 }
 
-func (w *windowProcessor) adopt(next transform) {
+func (w *windowProcessor) Adopt(next operator.Transform) {
 	other := next.(*windowProcessor)
 	w.keySchema, w.step = other.keySchema, other.step
 	w.task.locked(func() { w.windows.EmitFor(w.step, w.task.clock.Now()) })
@@ -68,29 +70,29 @@ func (w *windowProcessor) adopt(next transform) {
 // stoppedWindows is the state of a window processor that does not run.
 type stoppedWindows struct{ windows *window.Set }
 
-func (k stoppedWindows) discard() { k.windows.Discard() }
+func (k stoppedWindows) Discard() { k.windows.Discard() }
 
-func (k stoppedWindows) size() Size {
+func (k stoppedWindows) Size() operator.Size {
 	rows, bytes := k.windows.Size()
-	return Size{k.windows.Open(), rows, bytes}
+	return operator.Size{k.windows.Open(), rows, bytes}
 }
 
-func (k stoppedWindows) passTo(t *Task, carry statename.Carry) bool {
-	w, same := transformOf[*windowProcessor](t)
+func (k stoppedWindows) PassTo(next operator.Transform, carry statename.Carry) bool {
+	w, same := next.(*windowProcessor)
 	if !same {
 		return false
 	}
-	w.windows.TakeOver(k.windows, carry, t.clock.Now())
-	t.late.Store(w.windows.Late)
+	w.windows.TakeOver(k.windows, carry, w.task.clock.Now())
+	w.task.late.Store(w.windows.Late)
 	return true
 }
 
 type restoredWindows struct{ *window.Restoring }
 
-func (r restorers) VisitWindowProcessor(plan *revision.WindowProcessor) restoredTransform {
+func (r restorers) VisitWindowProcessor(plan *revision.WindowProcessor) operator.RestoredTransform {
 	return restoredWindows{window.NewRestoring(plan)}
 }
 
-func (r restoredWindows) finish(cited *branch.Cited) stoppedState {
-	return stoppedWindows{r.Finish(cited)}
+func (r restoredWindows) Finish(cited *branch.Cited) operator.StoppedState {
+	return stoppedWindows{r.Restoring.Finish(cited)}
 }

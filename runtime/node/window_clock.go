@@ -8,6 +8,7 @@ import (
 
 	"nervix/generated/message"
 	"nervix/runtime/clock"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/node/window"
 	"nervix/runtime/watermark"
 )
@@ -79,19 +80,11 @@ const unsetClock = int64(365 * 24 * time.Hour)
 // mostEmissions bounds the rows of a batch of results. Time closes no further window once it has so many.
 const mostEmissions = 4096
 
-// domainTime converts a span of wall time.
-func (t *Task) domainTime(span time.Duration) int64 {
-	if paced := t.env.Revision.Clock; paced != nil {
-		return int64(max(1, min(float64(span)*paced.Rate, math.MaxInt64/2)))
-	}
-	return int64(span)
-}
-
 // RemoteInterval is the wall time between two questions for the progress of a source on another cluster node.
 const RemoteInterval = 250 * time.Millisecond
 
-func (w *windowProcessor) start() {
-	w.running.most, w.lastRows = w.task.domainTime(4*RemoteInterval), w.task.clock.Now()
+func (w *windowProcessor) Start() {
+	w.running.most, w.lastRows = w.task.host.DomainTime(4*RemoteInterval), w.task.clock.Now()
 	w.readClock(w.lastRows, w.task.upstream.Load())
 	w.emitted = w.task.writeAhead.outbox.End()
 	w.windows.EmitFor(w.step, w.lastRows)
@@ -113,9 +106,9 @@ func (w *windowProcessor) closingDeadline() (int64, bool) {
 		return w.nextProbe, true
 	}
 	// The running time is read a few times in each window, so that a crash forgets little of it.
-	wait := min(clock.Sub(due, w.windows.Running), max(window.Span(w.plan)/16, w.task.domainTime(time.Second)))
+	wait := min(clock.Sub(due, w.windows.Running), max(window.Span(w.plan)/16, w.task.host.DomainTime(time.Second)))
 	if w.running.slow && wait > 0 {
-		wait = max(wait, w.task.domainTime(shortestProbe))
+		wait = max(wait, w.task.host.DomainTime(shortestProbe))
 	}
 	return clock.Add(w.running.at, wait), pending
 }
@@ -134,20 +127,20 @@ func (w *windowProcessor) urgentDeadline(now int64) (int64, bool) {
 	return w.orEmission(at, pending && !w.endless())
 }
 
-// pace allows batches for windows that are told by the rows alone, unless a branch can end while its window is open.
+// Pace allows batches for windows that are told by the rows alone, unless a branch can end while its window is open.
 // The TTL of groups needs the time of each row.
-func (w *windowProcessor) pace() Pace {
+func (w *windowProcessor) Pace() operator.Pace {
 	if w.plan.Emit != nil && w.plan.Emit.TTL > 0 {
-		return ByInstant
+		return operator.ByInstant
 	}
 	if w.plan.Emit != nil || w.plan.Calendar != nil {
-		return ByBatch
+		return operator.ByBatch
 	}
 	aligned, open := w.plan.Alignment, cmp.Or(w.plan.Gap, w.plan.Width.Duration)
 	if w.plan.UntilEnd || aligned != nil && w.task.outlives(clock.Add(open, aligned.Lateness)) || w.plan.Width.Duration == 0 && w.task.branches == nil {
-		return ByBatch
+		return operator.ByBatch
 	}
-	return ByInstant
+	return operator.ByInstant
 }
 
 // overdue reports whether a barrier has shown windows to be over that are still open.
@@ -232,14 +225,14 @@ func (w *windowProcessor) accept(p probe) {
 func (w *windowProcessor) noteRows(now int64, beyond bool) {
 	soon := w.earliestProbe
 	if !beyond {
-		soon = max(soon, clock.Add(now, w.task.domainTime(usualProbe)))
+		soon = max(soon, clock.Add(now, w.task.host.DomainTime(usualProbe)))
 	}
 	w.lastRows, w.nextProbe = now, min(w.nextProbe, soon)
 }
 
 // planProbe times the next barrier for when an idle source reaches the end of the next window.
 func (w *windowProcessor) planProbe(now int64, cost time.Duration) {
-	quiet := min(clock.Sub(now, w.lastRows)/4, w.task.domainTime(longestProbe))
+	quiet := min(clock.Sub(now, w.lastRows)/4, w.task.host.DomainTime(longestProbe))
 	reached := max(w.windows.Closed, w.expected)
 	switch {
 	case w.plan.Gap > 0 || w.plan.UntilEnd:
@@ -249,10 +242,10 @@ func (w *windowProcessor) planProbe(now int64, cost time.Duration) {
 	case reached != watermark.None:
 		quiet = 0
 	}
-	wait := max(quiet, w.task.domainTime(usualProbe))
+	wait := max(quiet, w.task.host.DomainTime(usualProbe))
 	if due, pending := w.windows.Deadline(); pending {
 		wait = min(wait, clock.Sub(due, reached))
 	}
-	w.earliestProbe = clock.Add(now, w.task.domainTime(shortestProbe+10*cost))
+	w.earliestProbe = clock.Add(now, w.task.host.DomainTime(shortestProbe+10*cost))
 	w.nextProbe = max(w.earliestProbe, clock.Add(now, wait))
 }

@@ -80,9 +80,9 @@ func (w *windowProcessor) orEmission(at int64, pending bool) (int64, bool) {
 	return at, pending
 }
 
-func (w *windowProcessor) deadline() (int64, bool) { return w.orEmission(w.closingDeadline()) }
+func (w *windowProcessor) Deadline() (int64, bool) { return w.orEmission(w.closingDeadline()) }
 
-func (w *windowProcessor) tick(ctx context.Context, now int64) bool {
+func (w *windowProcessor) Tick(ctx context.Context, now int64) bool {
 	if w.plan.Emit == nil {
 		return w.closeDue(ctx, now)
 	}
@@ -114,14 +114,14 @@ func (w *windowProcessor) delay(now, late int64) {
 	if !t.results.Grows() {
 		t.results.Hurry()
 	}
-	if late >= t.domainTime(longDelay) {
+	if late >= t.host.DomainTime(longDelay) {
 		t.notices.Warn(delaySubject, delayWarning)
 	}
-	w.nextTry = clock.Add(now, min(max(late/4, t.domainTime(shortestProbe)), t.domainTime(longestTry)))
+	w.nextTry = clock.Add(now, min(max(late/4, t.host.DomainTime(shortestProbe)), t.host.DomainTime(longestTry)))
 }
 
-// flush does not wait for the consumers: a drain that sets the rows of a broken sink aside would never end.
-func (w *windowProcessor) flush(ctx context.Context) {
+// Flush does not wait for the consumers: a drain that sets the rows of a broken sink aside would never end.
+func (w *windowProcessor) Flush(ctx context.Context) {
 	if _, changed := w.windows.NextEmission(); changed {
 		w.task.changeState(ctx, func() {
 			now := w.task.clock.Now()

@@ -13,6 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/node/nodetest"
 	"nervix/runtime/partition"
 	"nervix/runtime/store/nodestate"
 )
@@ -22,7 +23,7 @@ func totals(one, other revision.Aggregate) (*revision.Processor, *revision.Windo
 	number := datatype.Type{Kind: datatype.KindI64}
 	plan := &revision.WindowProcessor{
 		Emit: &revision.Emit{Interval: 10}, ArgumentTypes: []datatype.Type{number},
-		Arguments: revision.Values{Registers: 1, Blocks: []revision.Block{{Instructions: benchLoad(0, revision.ColumnSourceInput, 1, datatype.KindI64)}}},
+		Arguments: revision.Values{Registers: 1, Blocks: []revision.Block{{Instructions: nodetest.Load(0, revision.ColumnSourceInput, 1, datatype.KindI64)}}},
 	}
 	for i, aggregate := range []revision.Aggregate{one, other, revision.AggregateWindowVersion} {
 		if plan.Accumulators = append(plan.Accumulators, revision.Accumulator{Aggregate: aggregate, Type: number}); aggregate == revision.AggregateGrouped {
@@ -72,7 +73,7 @@ func TestAnEmissionWaitsForNoCommit(t *testing.T) {
 	d.task.Expect(time.Hour)
 	add := func() {
 		d.feed(0, order{"a", 1})
-		d.at(d.clock.now + second)
+		d.at(d.clock.Time + second)
 	}
 	var staged []*batch.Batch
 	commit := ack.Lingering{Wake: func() {}}
@@ -89,7 +90,7 @@ func TestAnEmissionWaitsForNoCommit(t *testing.T) {
 	add()
 	require.Equal(t, 1, d.inboxes[2].Len(), "no queue grows")
 	stage("2 2 ")
-	d.at(d.clock.now + second)
+	d.at(d.clock.Time + second)
 	stage("4 4 ")
 	require.False(t, commit.Hurried())
 
@@ -98,12 +99,12 @@ func TestAnEmissionWaitsForNoCommit(t *testing.T) {
 	require.Zero(t, d.inboxes[2].Len())
 	require.True(t, commit.Hurried())
 	require.Empty(t, d.task.Notices())
-	d.at(d.clock.now + 61*second)
+	d.at(d.clock.Time + 61*second)
 	require.Equal(t, delayWarning, d.task.Notices()[0].Text)
 	for _, b := range staged {
 		b.Acks.Resolve(nil)
 	}
-	d.at(d.clock.now)
+	d.at(d.clock.Time)
 	stage("5 5 ")
 	require.Empty(t, d.task.Notices())
 }
@@ -138,7 +139,7 @@ func TestARankingIsEmittedAsAWhole(t *testing.T) {
 	ranked := benchSums()
 	ranked.Ranking = &revision.Ranking{
 		Limit: 2, Descending: []uint32{0},
-		Keys: revision.Values{Registers: 1, Blocks: []revision.Block{{Instructions: benchLoad(0, revision.ColumnSourceOutput, 1, datatype.KindI64)}}},
+		Keys: revision.Values{Registers: 1, Blocks: []revision.Block{{Instructions: nodetest.Load(0, revision.ColumnSourceOutput, 1, datatype.KindI64)}}},
 	}
 	plan.Routes = append(plan.Routes, ranked)
 	d := drive(t, plan)
@@ -154,7 +155,7 @@ func TestGroupsExpireWithoutAResultAndFreeTheirBranch(t *testing.T) {
 	plan, window := totals(revision.AggregateSum, revision.AggregateRows)
 	window.Emit.TTL = 100
 	d := drive(t, plan)
-	d.task.work.start()
+	d.task.work.Start()
 	d.feed(0, order{"a", 1})
 	d.at(100)
 	require.Equal(t, []string{"1 1 100"}, d.published(2))
@@ -208,7 +209,7 @@ func TestHeirsGoOnWithTheTotalsOfTheirBranches(t *testing.T) {
 	}
 	write(true)
 	for _, phase := range []struct{ now, first int64 }{{1, -5000}, {width + 1, 20}, {width + 2, 10}, {width + 500, 5}} {
-		d.clock.now = phase.now
+		d.clock.Time = phase.now
 		for tenant := 1; tenant <= tenants; tenant++ {
 			feed(phase.first, tenant)
 		}
@@ -233,7 +234,7 @@ func TestHeirsGoOnWithTheTotalsOfTheirBranches(t *testing.T) {
 		for _, section := range share {
 			require.NoError(t, reader.Add(section.Bytes))
 		}
-		d.clock.now = width + 300 // the clock of this node is behind
+		d.clock.Time = width + 300 // the clock of this node is behind
 		require.Zero(t, restoring.State(false).PassTo(d.task))
 		d.task.Empty(t.Context())
 		results := strings.Split(strings.Join(d.published(2), ", "), ", ")
@@ -245,7 +246,7 @@ func TestHeirsGoOnWithTheTotalsOfTheirBranches(t *testing.T) {
 		}
 		d.task.Empty(t.Context())
 		got = slices.Concat(got, results, strings.Split(strings.Join(d.published(2), ", "), ", "))
-		d.task.work.stop(ack.ErrStopped)
+		d.task.work.Stop(ack.ErrStopped)
 	}
 	var want, exact []string
 	for tenant := 1; tenant <= tenants; tenant++ {

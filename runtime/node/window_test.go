@@ -73,7 +73,7 @@ func TestWindowKeepsAllRowsOfAMixedBatch(t *testing.T) {
 	b := mixed()
 	d.task.take(t.Context(), 0, b)
 	require.Equal(t, 3, d.task.TakeState().Size().Rows)
-	d.task.giveUp(mixed(), ack.ErrStopped)
+	d.task.host.GiveUp(mixed(), ack.ErrStopped)
 	require.Equal(t, 2, d.task.lost)
 }
 
@@ -112,7 +112,7 @@ func TestRepeatedResultRenewsItsBranch(t *testing.T) {
 	forward := func() (expired int) {
 		b := d.inboxes[2].Take()
 		there.Import(d.env.Branches[0].Export(b.Keys.Table))
-		gone, _ := there.Expire(d.clock.now + 1)
+		gone, _ := there.Expire(d.clock.Time + 1)
 		b.Acks.Resolve(ack.ErrEvicted)
 		return len(gone)
 	}

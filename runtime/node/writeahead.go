@@ -8,6 +8,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
 	"nervix/runtime/node/dedup"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/node/outbox"
 	"nervix/runtime/store/nodestate"
 )
@@ -82,7 +83,7 @@ func (t *Task) changeState(ctx context.Context, change func()) {
 	c.mu.Lock()
 	t.staging, t.persisting, t.persistBytes = true, false, 0
 	done := t.machine.Work.Done
-	if t.stateful.storesResults() {
+	if t.stateful.StoresResults() {
 		t.mustPersist()
 	}
 	change()
@@ -98,10 +99,10 @@ func (t *Task) mustPersist() { t.persisting, t.machine.Work.Done = true, nil }
 
 // takeOver takes the shares of the rows, and leaves out of the selection what the state has seen before. It pins the
 // branches of the batch; the caller unpins them.
-func (t *Task) takeOver(r *rows) {
+func (t *Task) takeOver(r *operator.Rows) {
 	c := t.writeAhead
 	var ended map[*branch.Key]bool // an expiring branch refuses pins before it counts as evicted
-	for _, key := range r.keys.Table {
+	for _, key := range r.Keys.Table {
 		if key.Pin() {
 			continue
 		}
@@ -110,29 +111,29 @@ func (t *Task) takeOver(r *rows) {
 		}
 		ended[key] = true
 	}
-	fresh := make([]int32, 0, r.frame.Rows)
+	fresh := make([]int32, 0, r.Frame.Rows)
 	c.seen.BeginBatch()
-	for row := range r.frame.Rows {
-		share := r.acks.Row(row)
+	for row := range r.Frame.Rows {
+		share := r.Acks.Row(row)
 		switch {
 		case !share.Awaited():
 			fresh = append(fresh, int32(row))
 		case dismiss(share):
-			r.acks.Remove(row)
+			r.Acks.Remove(row)
 		case c.failed != nil:
 			// A sender without positions would add another copy with each attempt.
-			r.acks.Remove(row).Resolve(c.failed)
-		case ended != nil && ended[r.keys.Key(row)]:
-			r.acks.Remove(row).Resolve(ack.ErrEvicted)
+			r.Acks.Remove(row).Resolve(c.failed)
+		case ended != nil && ended[r.Keys.Key(row)]:
+			r.Acks.Remove(row).Resolve(ack.ErrEvicted)
 		case c.seen.Add(share.Position()):
 			fresh = append(fresh, int32(row))
 		}
 	}
 	// A repetition waits too: the write that holds its first copy may still fail.
-	c.waiting, r.acks = append(c.waiting, r.acks), ack.Set{}
+	c.waiting, r.Acks = append(c.waiting, r.Acks), ack.Set{}
 	c.want()
-	if len(fresh) < r.frame.Rows {
-		r.frame.Selection = fresh
+	if len(fresh) < r.Frame.Rows {
+		r.Frame.Selection = fresh
 	}
 	t.taking = true
 	t.mustPersist()
@@ -219,18 +220,10 @@ func (c *writeAhead) measure() (pending, rows int, bytes int64) {
 	return pending, rows, bytes
 }
 
-// savedTransform is the state of a transform that outlives the process.
-type savedTransform interface {
-	// Capture returns what changed since the previous call, or everything. The lock of the write-ahead state is held.
-	Capture(whole bool) nodestate.Changes
-	// Saving tells whether a checkpointer runs. The cause is that of nodestate.Part.Released.
-	Saving(on bool, cause error)
-}
-
 // savedPart is what a checkpointer keeps of a processor.
 type savedPart struct {
 	writeAhead *writeAhead
-	transform  savedTransform
+	transform  operator.SavedTransform
 }
 
 // Urgent delivers when sources or results wait for a write.

@@ -10,7 +10,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/report"
 )
 
@@ -24,7 +24,7 @@ type backlog struct {
 	uncount  func()
 }
 
-func (e backlog) size() node.Size { return node.Size{Bytes: e.Bytes()} }
+func (e backlog) size() operator.Size { return operator.Size{Bytes: e.Bytes()} }
 
 func (e backlog) discard() {
 	e.Discard()

@@ -10,7 +10,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
-	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
 	"nervix/runtime/store/statename"
@@ -78,7 +78,7 @@ func (h *Holdings) Remove() {
 		}
 	}
 	for step, rows := range h.failovers.left {
-		h.lost(step, node.Size{Rows: rows})
+		h.lost(step, operator.Size{Rows: rows})
 	}
 	h.Close()
 	if h.config.Store != nil {

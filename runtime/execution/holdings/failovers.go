@@ -9,6 +9,7 @@ import (
 	"nervix/generated/driver"
 	"nervix/generated/revision"
 	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
 )
@@ -40,7 +41,7 @@ func (h *Holdings) hasOwned(step *revision.Node) bool {
 
 // FollowOwners lets go of the state of the placed steps that run elsewhere now, and reports what has moved. Rows
 // that a step has left here are counted as discarded when the step is dropped or changes its meaning.
-func (h *Holdings) FollowOwners(env *node.Environment, placed []revision.Node, runs Runs) {
+func (h *Holdings) FollowOwners(env *operator.Environment, placed []revision.Node, runs Runs) {
 	next := failovers{map[revision.Identity]uint64{}, map[revision.Identity]int{}, map[revision.Identity]nodestate.Fingerprint{}}
 	ended := maps.Clone(h.failovers.left)
 	for i := range placed {
@@ -60,7 +61,7 @@ func (h *Holdings) FollowOwners(env *node.Environment, placed []revision.Node, r
 		}
 	}
 	for step, rows := range ended {
-		h.lost(step, node.Size{Rows: max(0, rows-next.left[step])})
+		h.lost(step, operator.Size{Rows: max(0, rows-next.left[step])})
 	}
 	h.failovers = next
 }
@@ -72,13 +73,13 @@ func (h *Holdings) keepsLeft(step *revision.Node) bool {
 }
 
 // rowsLeft returns the retained rows that this node has of a step that it has lost, and reports them once.
-func (h *Holdings) rowsLeft(env *node.Environment, step *revision.Node) (rows int) {
+func (h *Holdings) rowsLeft(env *operator.Environment, step *revision.Node) (rows int) {
 	if h.keepsLeft(step) {
 		return h.failovers.left[step.Identity]
 	}
 	if state := h.stateOf(env, step); state != nil {
 		rows = state.Size().Rows
-		state.Discard(func(node.Size) {})
+		state.Discard(func(operator.Size) {})
 	}
 	if rows > 0 {
 		h.warn(step.Identity, rows, fmt.Sprintf("it has another owner now; %d retained row(s) stay on the disk of node '%s'", rows, h.config.Node))

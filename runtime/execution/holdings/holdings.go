@@ -9,7 +9,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
-	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 	"nervix/runtime/replica"
 	"nervix/runtime/report"
@@ -51,7 +51,7 @@ type entry interface {
 	// part returns what captures the state for the disk; nil while there is nothing to write.
 	part() nodestate.Part
 	// size returns its bytes, and the rows that a step retains in it.
-	size() node.Size
+	size() operator.Size
 	// discard ends it, and reports the rows that are lost with it.
 	discard()
 }
@@ -59,9 +59,9 @@ type entry interface {
 // inMemory is an entry that is never captured. The others embed it too.
 type inMemory struct{ account *budget.Account }
 
-func (inMemory) part() nodestate.Part { return nil }
-func (e inMemory) size() node.Size    { return node.Size{Bytes: e.account.Bytes()} }
-func (e inMemory) discard()           { e.account.Close() }
+func (inMemory) part() nodestate.Part  { return nil }
+func (e inMemory) size() operator.Size { return operator.Size{Bytes: e.account.Bytes()} }
+func (e inMemory) discard()            { e.account.Close() }
 
 // New returns holdings with nothing in memory.
 func New(config Config) *Holdings {

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/replica"
 	"nervix/runtime/store/nodestate"
 )
@@ -142,7 +143,7 @@ func (h *Holdings) Successions() (settle func(context.Context)) {
 }
 
 // Receive loads the awaited states that have come, and returns the tasks that have got one. They resume after StartSaving.
-func (h *Holdings) Receive(env *node.Environment, taskOf func(revision.Identity) *node.Task) (tasks []*node.Task, loaded bool) {
+func (h *Holdings) Receive(env *operator.Environment, taskOf func(revision.Identity) *node.Task) (tasks []*node.Task, loaded bool) {
 	for place, r := range h.reigns {
 		if r.loaded {
 			continue

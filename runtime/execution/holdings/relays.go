@@ -4,7 +4,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 	"nervix/runtime/relay"
 	"nervix/runtime/store/nodestate"
@@ -93,7 +93,7 @@ func (e *materialized) discard()             { e.state.Uncount() }
 
 // Relay returns the materialized rows of a relay; nil unless it has some and they are needed on this node. A stopped
 // domain keeps them, and the next START empties them unless it has RESUME.
-func (h *Holdings) Relay(env *node.Environment, plan *revision.Relay, needed, owned bool) *relay.State {
+func (h *Holdings) Relay(env *operator.Environment, plan *revision.Relay, needed, owned bool) *relay.State {
 	if !plan.Materialized || !needed {
 		h.discard(h.place(kindRelay, plan.Name))
 		return nil
@@ -121,7 +121,7 @@ func relayIdentity(plan *revision.Relay) revision.Identity {
 }
 
 // rows returns the entry of a relay, which is new and empty unless the one in memory still counts.
-func (h *Holdings) rows(env *node.Environment, plan *revision.Relay) (_ *materialized, isNew bool) {
+func (h *Holdings) rows(env *operator.Environment, plan *revision.Relay) (_ *materialized, isNew bool) {
 	place, desired := h.place(kindRelay, plan.Name), env.Revision
 	schema, registry, now := env.Schema(plan.Schema), env.Registry(plan.Branch), generationOf(desired, plan.Name)
 	renew := func() *materialized {
@@ -156,7 +156,7 @@ func (h *Holdings) rows(env *node.Environment, plan *revision.Relay) (_ *materia
 }
 
 // loadRows adds the rows on this disk to those of an entry.
-func (h *Holdings) loadRows(env *node.Environment, plan *revision.Relay, held *materialized) {
+func (h *Holdings) loadRows(env *operator.Environment, plan *revision.Relay, held *materialized) {
 	_, part := partition.Parse(plan.Name)
 	place, restoring := h.place(kindRelay, plan.Name), held.saved.Restore(branch.NewCited(held.registry, env.Clock.Now()).Only(part))
 	fingerprint, _, _ := h.savedAs(place, relayFingerprint(env.Revision, plan), plan.State)

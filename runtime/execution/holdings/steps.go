@@ -9,6 +9,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
@@ -21,17 +22,17 @@ type running struct {
 }
 
 func (e running) part() nodestate.Part { return e.task.Saved() }
-func (e running) size() node.Size      { return node.Size{Rows: e.task.Retains()} }
+func (e running) size() operator.Size  { return operator.Size{Rows: e.task.Retains()} }
 
 // stopped is the state of a processor between two tasks.
 type stopped struct {
 	inMemory
 	step  revision.Identity
 	state *node.State
-	lost  func(node.Size)
+	lost  func(operator.Size)
 }
 
-func (e stopped) size() node.Size { return e.state.Size() }
+func (e stopped) size() operator.Size { return e.state.Size() }
 
 func (e stopped) discard() {
 	e.state.Discard(e.lost)
@@ -43,7 +44,7 @@ func (h *Holdings) hold(step revision.Identity, state *node.State) {
 	if state != nil {
 		place := PlaceOf(h.config.Domain, step)
 		h.take(place)
-		h.entries[place] = stopped{h.count(step.Kind.String(), step.Name, state.Size().Bytes), step, state, func(size node.Size) { h.lost(step, size) }}
+		h.entries[place] = stopped{h.count(step.Kind.String(), step.Name, state.Size().Bytes), step, state, func(size operator.Size) { h.lost(step, size) }}
 	}
 }
 
@@ -60,12 +61,12 @@ func (h *Holdings) take(place nodestate.Place) *node.State {
 // forget ends the state of a stopped step in memory without a report: it goes on elsewhere.
 func (h *Holdings) forget(place nodestate.Place) {
 	if state := h.take(place); state != nil {
-		state.Discard(func(node.Size) {})
+		state.Discard(func(operator.Size) {})
 	}
 }
 
 // stateOf takes the state of a step from memory, or else from the disk; nil when there is none.
-func (h *Holdings) stateOf(env *node.Environment, step *revision.Node) *node.State {
+func (h *Holdings) stateOf(env *operator.Environment, step *revision.Node) *node.State {
 	place := PlaceOf(h.config.Domain, step.Identity)
 	if state := h.take(place); state != nil {
 		return state
@@ -98,7 +99,7 @@ func (h *Holdings) stateOf(env *node.Environment, step *revision.Node) *node.Sta
 
 // Restore gives a new task the state of its predecessor, as far as that means the same to it. A task whose state is
 // not on this disk yet gets it from Receive.
-func (h *Holdings) Restore(env *node.Environment, task *node.Task, step *revision.Node) {
+func (h *Holdings) Restore(env *operator.Environment, task *node.Task, step *revision.Node) {
 	if task.Saved() != nil && h.await(env.Revision, step.Identity) {
 		task.Await()
 		return
@@ -115,7 +116,7 @@ func (h *Holdings) Restore(env *node.Environment, task *node.Task, step *revisio
 func (h *Holdings) Keep(task *node.Task) { h.hold(task.Identity(), task.TakeState()) }
 
 // Load brings the state of a stopped domain into memory, so that a change can tell what it discards.
-func (h *Holdings) Load(env *node.Environment, runs Runs) {
+func (h *Holdings) Load(env *operator.Environment, runs Runs) {
 	for i := range env.Revision.Nodes {
 		step := &env.Revision.Nodes[i]
 		if !runs(step.Identity) || !node.Saves(env.Revision, step) || h.await(env.Revision, step.Identity) {
@@ -139,7 +140,7 @@ func (h *Holdings) Purge(ctx context.Context, step revision.Identity) {
 }
 
 // lost counts and reports the rows that a change has ended. It is safe for concurrent use.
-func (h *Holdings) lost(step revision.Identity, size node.Size) {
+func (h *Holdings) lost(step revision.Identity, size operator.Size) {
 	if size.Rows == 0 {
 		return
 	}

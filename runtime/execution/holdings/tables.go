@@ -3,7 +3,7 @@ package holdings
 import (
 	"nervix/generated/revision"
 	"nervix/runtime/lookup"
-	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 )
 
 // table is the content of a hash map, which is read again only when what it binds changes.
@@ -13,7 +13,7 @@ type table struct {
 }
 
 // Table returns the content of a hash map.
-func (h *Holdings) Table(env *node.Environment, plan *revision.HashMap) (*lookup.Table, error) {
+func (h *Holdings) Table(env *operator.Environment, plan *revision.HashMap) (*lookup.Table, error) {
 	place := h.place(kindTable, plan.Name)
 	identity, err := lookup.Identity(env.Revision, plan)
 	if err != nil {

@@ -15,6 +15,8 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/node"
+	"nervix/runtime/node/ingest"
+	"nervix/runtime/node/operator"
 )
 
 // Feed is one sequence of recorded payloads for an ingestor.
@@ -51,10 +53,10 @@ const (
 type cursor struct {
 	Feed
 	replay   *Replay
-	ingestor *node.Ingestor
+	ingestor *ingest.Ingestor
 	logs     bool
-	pace     node.Pace
-	decoding *node.Decoding
+	pace     operator.Pace
+	decoding *ingest.Decoding
 	piece    *connector.Piece
 	// idle and ended are what Next told last.
 	idle, ended bool
@@ -67,7 +69,7 @@ type cursor struct {
 
 // part is a group of decoded records.
 type part struct {
-	*node.Records
+	*ingest.Records
 	times    *array.Timestamp // nil in a feed without times
 	arrivals []int64          // nil until they are worked out
 	// future lists the rows that are misdated. A group ends with each, because the clock must stay behind it.
@@ -177,7 +179,7 @@ func (c *cursor) decode(ctx context.Context) bool {
 }
 
 // decodePart tells the feed of refused records instead of the log, because only the feed knows its file.
-func (c *cursor) decodePart() *node.Records {
+func (c *cursor) decodePart() *ingest.Records {
 	c.replay.muted = true
 	records := c.decoding.Next()
 	c.replay.muted = false
@@ -264,11 +266,11 @@ func (c *cursor) feed(ctx context.Context, until int64) {
 	}
 	last := len(p.arrivals)
 	switch c.pace {
-	case node.ByRecord:
+	case operator.ByRecord:
 		last = min(last, c.row+1)
-	case node.ByInstant:
+	case operator.ByInstant:
 		until = min(until, r.clock.Now())
-	case node.ByBatch:
+	case operator.ByBatch:
 	}
 	for len(p.future) > 0 && p.future[0] < c.row {
 		p.future = p.future[1:]

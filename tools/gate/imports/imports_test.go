@@ -53,6 +53,10 @@ var guarded = []struct {
 	// The client library and the server share only what has a package of its own.
 	{"controlplane/client", []string{"cmd/nervix-cli", "tools"}},
 	{"controlplane/resource", []string{"controlplane/resource/contentcheck", "controlplane/resource/distribution", "controlplane/backup", "controlplane/frontend", "controlplane/inspect", "controlplane/agent", "controlplane/server", "tools"}},
+	{"runtime/node/nodetest", nil},
+	// No task and no other operation knows the ingestor or the emitter.
+	{"runtime/node/ingest", []string{"runtime/execution"}},
+	{"runtime/node/emit", []string{"runtime/execution"}},
 	{"runtime/node", []string{"runtime/execution", "controlplane", "tools"}},
 	{"runtime/execution", []string{"controlplane", "cmd", "tools"}},
 }
@@ -214,6 +218,8 @@ func TestTableGuardsEdgesInsideALayer(t *testing.T) {
 		{"runtime/connector/nats", "runtime/connector/kafka"}:     false,
 		{"runtime/connector/nats", "runtime/node"}:                false,
 		{"cmd/nervix-server", "runtime/connector/connectortest"}:  false,
+		{"runtime/node/ingest", "runtime/node/emit"}:              false,
+		{"runtime/node/emit", "runtime/node"}:                     true,
 		{"runtime/node", "runtime/connector"}:                     true,
 		{"runtime/connector/nats", "runtime/connector/clienttls"}: true,
 		{"runtime/connector/nats", "runtime/connector/nats/wire"}: true,

@@ -36,7 +36,7 @@ var unused = map[string]string{
 	"failure ViewUnconfirmed": "clients know it already; only a barrier over several nodes can raise it",
 	"machine Branch":          "it only documents what branch.Registry does",
 	"machine Drain":           "its states name the waits at a pause.Barrier; its events only document their order",
-	"machine Connection":      "it only documents what node.Readiness reports",
+	"machine Connection":      "it only documents what operator.Readiness reports",
 }
 
 func requireUse(t *testing.T, name string, used bool) {

@@ -1,0 +1,156 @@
+package ingest
+
+import (
+	"context"
+	"slices"
+
+	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/budget"
+	"nervix/runtime/columnar"
+	"nervix/runtime/columnar/header"
+	"nervix/runtime/connector"
+	"nervix/runtime/node/operator"
+)
+
+// Decoding is a group of payloads that a replay decodes before it feeds them, because their times say when.
+type Decoding struct {
+	of   *ingestor
+	left arrivals
+	done bool
+}
+
+// Records are decoded records that wait to be fed.
+type Records struct {
+	group *decoded
+	// before holds for each refused record the number of rows in front of it.
+	before []int
+}
+
+// Decode begins to decode payloads. Their memory is free when Next has returned nil. A Record is taken as their rows;
+// it must not be given where refused records are sent on.
+func (n *Ingestor) Decode(ctx context.Context, payloads connector.Payloads) *Decoding {
+	if payloads.Record != nil {
+		payloads.Lines, payloads.Records = nil, nil
+	}
+	d := &Decoding{of: n.work, left: n.work.arrivals(payloads)}
+	d.left.work = budget.Work{Done: ctx.Done()}
+	return d
+}
+
+// Next decodes the next records: all of them, unless their rows swell. It returns nil after the last ones.
+func (d *Decoding) Next() *Records {
+	if d.done {
+		return nil
+	}
+	n := d.of
+	if record := d.left.Record; record != nil {
+		d.done = true
+		return &Records{group: n.groupOf(record)}
+	}
+	group := n.newGroup()
+	n.decode(group, &d.left)
+	d.done = d.left.stopped || d.left.next >= len(d.left.Records)
+	group.columns, _ = group.decoder.Finish()
+	n.returnDecoder(group)
+	// Feed opens attempts of its own, so that no watermark waits for records whose time has not come.
+	for _, set := range group.acks {
+		set.Resolve(nil)
+	}
+	r := &Records{group: group}
+	for i := range group.refused {
+		group.refused[i].share.Resolve(nil)
+		r.before = append(r.before, group.refused[i].before)
+	}
+	return r
+}
+
+// groupOf returns rows that need no decoder, and have neither positions nor headers.
+func (n *ingestor) groupOf(record arrow.RecordBatch) *decoded {
+	group := &decoded{columns: record.Columns(), rows: int(record.NumRows())}
+	if n.positions {
+		group.positions = appendTimes(nil, n.position(&connector.Payloads{}, 0), group.rows)
+	}
+	if n.headers {
+		group.addHeaders(nil, group.rows)
+	}
+	return group
+}
+
+// Rows is the number of records that were decoded.
+func (r *Records) Rows() int { return r.group.rows }
+
+// Column returns a column of the codec's schema.
+func (r *Records) Column(index uint32) arrow.Array { return r.group.columns[index] }
+
+// Feed processes the rows from an index on, one for each time of arrival, and the refused records up to the next row.
+func (n *Ingestor) Feed(ctx context.Context, r *Records, from int, arrived []int64) {
+	to := from + len(arrived)
+	if to > from {
+		part := r.group.slice(from, to)
+		part.arrived, part.counts = arrived, []int{part.rows}
+		if n.work.acknowledges() {
+			part.acks = []ack.Set{ack.Records(ack.NewRoot(part.rows, nil))}
+		} else {
+			part.acks = []ack.Set{ack.Uniform(ack.NewRoot(1, nil), part.rows)}
+		}
+		n.work.process(ctx, part)
+		n.work.sendRefused(ctx, part.refused)
+	}
+	count, _ := slices.BinarySearch(r.before, to+1)
+	n.work.sendRefused(ctx, r.group.refused[:count])
+	r.before, r.group.refused = r.before[count:], r.group.refused[count:]
+	n.work.host.WakeUp()
+}
+
+func (n *ingestor) sendRefused(ctx context.Context, refused []refusedRecord) {
+	if len(refused) == 0 {
+		return
+	}
+	for i := range refused {
+		refused[i].arrived, refused[i].share = n.host.Clock().Now(), ack.Share{}
+	}
+	n.refusals.send(ctx, refused)
+}
+
+// slice returns some rows of a group, without their shares and times.
+func (d *decoded) slice(from, to int) *decoded {
+	part := &decoded{columns: d.columns, rows: to - from}
+	if part.rows < d.rows {
+		part.columns = make([]arrow.Array, len(d.columns))
+		for i, column := range d.columns {
+			part.columns[i] = columnar.Slice(column, from, to)
+		}
+	}
+	if len(d.positions) > 0 {
+		part.positions = d.positions[from:to]
+	}
+	if len(d.originals) > 0 {
+		part.originals = d.originals[from:to]
+	}
+	if d.headers != nil {
+		part.headers = &header.Rows{Lists: d.headers.Lists, Row: d.headers.Row[from:to]}
+	}
+	return part
+}
+
+// Pace follows the clock where FILTER WHERE hides times from the watermark, which then goes on as that of an idle source.
+func (n *ingestor) Pace() operator.Pace {
+	if n.filter != nil && n.host.NeedsMarks() {
+		return operator.ByInstant
+	}
+	return operator.ByBatch
+}
+
+// LogsRefusals reports whether the policy for records that do not decode is LOG.
+func (n *Ingestor) LogsRefusals() bool {
+	return n.work.refusals == nil && n.work.plan.GeneralError == revision.ErrorActionLog
+}
+
+// DatedOtherwise reports whether TIMESTAMP AT names another column than the given one.
+func (n *Ingestor) DatedOtherwise(column uint32) bool {
+	own := n.work.plan.TimestampColumn
+	return own != nil && *own != column
+}

@@ -1,0 +1,135 @@
+package operator
+
+import (
+	"slices"
+
+	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/branch"
+	"nervix/runtime/budget"
+	"nervix/runtime/clock"
+	"nervix/runtime/connector"
+	"nervix/runtime/forward"
+	"nervix/runtime/guest"
+	"nervix/runtime/relay"
+	"nervix/runtime/report"
+	"nervix/runtime/store/content"
+	"nervix/runtime/summary"
+)
+
+// Environment is what a domain lends to its nodes. It is read-only once nodes run.
+type Environment struct {
+	// Host is the name of the cluster node that executes.
+	Host     string
+	Revision *revision.ExecutionRevision
+	Clock    clock.Clock
+	// Wall is the clock of what runs on wall time in a paced domain too.
+	Wall clock.Wall
+	// Alarm makes short waits exact; it may be nil.
+	Alarm    *clock.Alarm
+	Reporter report.Reporter
+	Tracker  *ack.Tracker
+	Metrics  *metric.Families
+	// Shared has the ingestors that other nodes may run too.
+	Shared map[revision.Identity]bool
+	// Saves tells that a checkpointer keeps the part that node.Task.Saved returns.
+	Saves bool
+	// Replayed tells that work takes no time on the clocks; see node.Task.Begin.
+	Replayed bool
+	// Budget counts what the nodes hold, and pauses ingestors; nil does neither.
+	Budget *budget.Budget
+	// Relays, Branches and Lookups are indexed as in the revision.
+	Relays     []*relay.Relay
+	Branches   []*branch.Registry
+	Lookups    []*Lookup
+	Connectors connector.Registry
+	// HostIdentity is nil outside a server.
+	HostIdentity connector.HostIdentity
+	// Content holds the resources that the revision binds.
+	Content content.Library
+	Secrets content.Secrets
+	Guests  *guest.Engine
+	// Flow gives what sums up the records that a node sends to a relay or receives from it; the relay is
+	// metric.None for the edge of an external system. Nil sums them up for the edge alone.
+	Flow func(node revision.Identity, relay string, sent bool) *summary.Flow
+	// Evicted receives the concrete branches that ended to make room. It must not block.
+	Evicted func([]branch.Eviction)
+	// Offsets keep the positions of the ingestors whose domain owns them.
+	Offsets map[revision.Identity]connector.OffsetStore
+	// Backlogs are those of the ingestors whose systems deliver nothing twice.
+	Backlogs map[revision.Identity]*connector.Backlog
+	// Sessions remembers what sources have left at their systems; it may be nil.
+	Sessions *connector.Sessions
+	// Ownership returns the claim of this node to an ingestor; it and its result may be nil.
+	Ownership func(domain, ingestor string) connector.Ownership
+	// Rewind returns what a restore asks of the consumer group of an ingestor; it and its result may be nil.
+	Rewind func(domain, ingestor string) connector.Rewind
+	// Stale returns what keeps records out of the ingestors, beside their own holds; it and its result may be nil.
+	Stale func(domain string) *connector.Held
+}
+
+func (e *Environment) flow(node revision.Identity, relay string, sent bool) *summary.Flow {
+	if e.Flow == nil {
+		return &summary.Flow{}
+	}
+	return e.Flow(node, relay, sent)
+}
+
+// Files are the resources of the domain.
+func (e *Environment) Files() content.Files {
+	return content.Files{Library: e.Content, Secrets: e.Secrets, Domain: e.Revision.Domain}
+}
+
+// Relay finds a relay by name; nil when there is none.
+func (e *Environment) Relay(name string) *relay.Relay {
+	for i := range e.Revision.Relays {
+		if e.Revision.Relays[i].Name == name {
+			return e.Relays[i]
+		}
+	}
+	return nil
+}
+
+// Shape returns what the rows of a relay look like between cluster nodes.
+func (e *Environment) Shape(name string) forward.Shape {
+	at := slices.IndexFunc(e.Revision.Relays, func(r revision.Relay) bool { return r.Name == name })
+	return forward.Shape{Schema: e.Relays[at].Schema, Evicted: e.Evicted, Branches: e.Registry(e.Revision.Relays[at].Branch)}
+}
+
+// Registry returns the concrete branches of a contract; nil when unbranched.
+func (e *Environment) Registry(contract revision.BranchContract) *branch.Registry {
+	if !contract.Branched {
+		return nil
+	}
+	return e.Branches[contract.Branch]
+}
+
+// Schema returns a shape of the revision.
+func (e *Environment) Schema(index uint32) *revision.Schema { return &e.Revision.Schemas[index] }
+
+// BranchSchema returns the key shape of a contract; nil when unbranched.
+func (e *Environment) BranchSchema(contract revision.BranchContract) *revision.Schema {
+	if !contract.Branched {
+		return nil
+	}
+	return e.Schema(e.Revision.Branches[contract.Branch].Schema)
+}
+
+// Holding accounts what the client library of a node holds.
+func (e *Environment) Holding(identity revision.Identity) connector.Holding {
+	return func(read func() int64) (stop func()) {
+		return e.Budget.Watch(metric.HoldingClients, e.Revision.Domain, OwnerOf(identity), read)
+	}
+}
+
+// OwnerOf names a node in the accounts.
+func OwnerOf(identity revision.Identity) string { return identity.Kind.String() + " " + identity.Name }
+
+// Instantiate returns a client of the revision as it is used on this node; nil for none.
+func (e *Environment) Instantiate(client *uint32) (*revision.Client, error) {
+	if client == nil {
+		return nil, nil
+	}
+	return connector.Instantiate(&e.Revision.Clients[*client], e.Files())
+}
