@@ -2,7 +2,10 @@
 
 package failure
 
-import "strings"
+import (
+	"strconv"
+	"strings"
+)
 
 // Area row: failures of single messages at run time. Their texts never hold a payload value.
 
@@ -289,16 +292,17 @@ func (f *Finalization) WithCause(cause error) *Finalization {
 }
 
 // LateRow reports: the watermark had passed all ALIGNED windows of a row, or its session, when it
-// came.
+// came. Or a left row came behind the horizon of a join, and found no partner.
 //
 // Code late_row, class Row.
 type LateRow struct {
-	cause error
+	Reason string
+	cause  error
 }
 
 // Message gives the text of the failure itself.
 func (f *LateRow) Message() string {
-	return "the row is late: every window that covers its time has closed"
+	return "the row is late: " + f.Reason
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.
@@ -323,7 +327,9 @@ func (f *LateRow) Hint() string {
 
 // Fields lists the non-sensitive subject fields.
 func (f *LateRow) Fields() []Field {
-	return nil
+	return []Field{
+		{"Reason", f.Reason},
+	}
 }
 
 // Unwrap gives the cause, or nil.
@@ -338,6 +344,117 @@ func (f *LateRow) Is(target error) bool {
 
 // WithCause records what led to the failure and gives the failure back.
 func (f *LateRow) WithCause(cause error) *LateRow {
+	f.cause = cause
+	return f
+}
+
+// NullKey reports: a row of the table of a join, or of a window with LATEST BY, has a null in its
+// key.
+//
+// Code null_key, class Row.
+type NullKey struct {
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *NullKey) Message() string {
+	return "the key of a row of the table is null"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *NullKey) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives null_key.
+func (f *NullKey) Code() Code {
+	return CodeNullKey
+}
+
+// Class gives Row.
+func (f *NullKey) Class() Class {
+	return ClassRow
+}
+
+// Hint advises what to do.
+func (f *NullKey) Hint() string {
+	return "leave such rows out with a WHERE on the input, or keep them with ON MESSAGE ERROR SEND TO"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *NullKey) Fields() []Field {
+	return nil
+}
+
+// Unwrap gives the cause, or nil.
+func (f *NullKey) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *NullKey) Is(target error) bool {
+	return target == CodeNullKey || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *NullKey) WithCause(cause error) *NullKey {
+	f.cause = cause
+	return f
+}
+
+// TooManyPartners reports: too many stored rows have the key of a row of a join and lie in its
+// span.
+//
+// Code too_many_partners, class Row.
+type TooManyPartners struct {
+	Limit uint64
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *TooManyPartners) Message() string {
+	return "the row has more than " + strconv.FormatUint(f.Limit, 10) + " partners"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *TooManyPartners) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives too_many_partners.
+func (f *TooManyPartners) Code() Code {
+	return CodeTooManyPartners
+}
+
+// Class gives Row.
+func (f *TooManyPartners) Class() Class {
+	return ClassRow
+}
+
+// Hint advises what to do.
+func (f *TooManyPartners) Hint() string {
+	return "add an equality to ON, or shorten the span of MATCH WITHIN"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *TooManyPartners) Fields() []Field {
+	return []Field{
+		{"Limit", strconv.FormatUint(f.Limit, 10)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *TooManyPartners) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *TooManyPartners) Is(target error) bool {
+	return target == CodeTooManyPartners || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *TooManyPartners) WithCause(cause error) *TooManyPartners {
 	f.cause = cause
 	return f
 }

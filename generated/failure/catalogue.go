@@ -391,6 +391,8 @@ const (
 	CodeInvalidArgument   Code = "invalid_argument"
 	CodeFinalization      Code = "finalization"
 	CodeLateRow           Code = "late_row"
+	CodeNullKey           Code = "null_key"
+	CodeTooManyPartners   Code = "too_many_partners"
 	CodeTombstone         Code = "tombstone"
 	CodeNullTimestamp     Code = "null_timestamp"
 	CodeEventOutsideTicks Code = "event_outside_ticks"
@@ -4467,11 +4469,35 @@ func All() []Description {
 			Class:   ClassRow,
 			Code:    CodeLateRow,
 			Hint:    "declare a larger LATENESS, or keep such rows with ON MESSAGE ERROR SEND TO",
-			Meaning: "The watermark had passed all ALIGNED windows of a row, or its session, when it came.",
-			Message: "the row is late: every window that covers its time has closed",
+			Meaning: "The watermark had passed all ALIGNED windows of a row, or its session, when it came. Or a left row came behind the horizon of a join, and found no partner.",
+			Message: "the row is late: {Reason}",
 			Name:    "LateRow",
 			New: func() Failure {
 				return &LateRow{}
+			},
+		},
+		{
+			Area:    "row",
+			Class:   ClassRow,
+			Code:    CodeNullKey,
+			Hint:    "leave such rows out with a WHERE on the input, or keep them with ON MESSAGE ERROR SEND TO",
+			Meaning: "A row of the table of a join, or of a window with LATEST BY, has a null in its key.",
+			Message: "the key of a row of the table is null",
+			Name:    "NullKey",
+			New: func() Failure {
+				return &NullKey{}
+			},
+		},
+		{
+			Area:    "row",
+			Class:   ClassRow,
+			Code:    CodeTooManyPartners,
+			Hint:    "add an equality to ON, or shorten the span of MATCH WITHIN",
+			Meaning: "Too many stored rows have the key of a row of a join and lie in its span.",
+			Message: "the row has more than {Limit} partners",
+			Name:    "TooManyPartners",
+			New: func() Failure {
+				return &TooManyPartners{}
 			},
 		},
 		{

@@ -174,11 +174,21 @@ type Families struct {
 	// RowsWaitingForState: rows that REQUIRED WAIT holds in a step until the relay has a row for
 	// their branch.
 	RowsWaitingForState StateWatched
-	// LateRowsTotal: rows older than the start of the window that counted them, and rows that missed
-	// one or all of their ALIGNED windows.
+	// RowsSkippedTotal: rows that REQUIRED SKIP has dropped because the relay had no row for their
+	// branch.
+	RowsSkippedTotal StateCounter
+	// LateRowsTotal: rows older than the start of the window that counted them, rows that missed one
+	// or all of their ALIGNED windows, and rows that reached a join behind its horizon.
 	LateRowsTotal TargetCounter
-	// RetainedRowsDiscardedTotal: rows that windows, correlators and reorderers retained until a
-	// change, a DROP or the end of their branch discarded them.
+	// MissingRowsTotal: left rows of a join that went to ON MISSING.
+	MissingRowsTotal TargetCounter
+	// JoinBufferBytes: bytes of the rows that a join stores, without the newest row of each key of
+	// its table.
+	JoinBufferBytes TargetGauge
+	// JoinWaitingRows: left rows that a join stores, by the source that it waits for.
+	JoinWaitingRows AwaitedGauge
+	// RetainedRowsDiscardedTotal: rows that windows, joins, correlators and reorderers retained until
+	// a change, a DROP or the end of their branch discarded them.
 	RetainedRowsDiscardedTotal LossCounter
 	// GuestCallbacksTotal: batches, timers and flushes that the guest of a WASM processor was called
 	// for.
@@ -326,8 +336,12 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		AckOutcomesTotal:                     DomainOutcomeCounter{r.counters("nervix_ack_outcomes_total", "Outcomes of source records; a group of a source without acknowledgement counts once.", "domain", "outcome")},
 		RowsLostTotal:                        LossCounter{r.counters("nervix_rows_lost_total", "Rows that are gone for good. Once read, only those of sources and emitters without acknowledgement, those of DETACHED consumers and those whose dead letter fails can be lost.", "loss")},
 		RowsWaitingForState:                  StateWatched{r.watched("nervix_rows_waiting_for_state", "Rows that REQUIRED WAIT holds in a step until the relay has a row for their branch.", "domain", "target_kind", "target", "relay")},
-		LateRowsTotal:                        TargetCounter{r.counters("nervix_late_rows_total", "Rows older than the start of the window that counted them, and rows that missed one or all of their ALIGNED windows.", "domain", "target_kind", "target")},
-		RetainedRowsDiscardedTotal:           LossCounter{r.counters("nervix_retained_rows_discarded_total", "Rows that windows, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them.", "loss")},
+		RowsSkippedTotal:                     StateCounter{r.counters("nervix_rows_skipped_total", "Rows that REQUIRED SKIP has dropped because the relay had no row for their branch.", "domain", "target_kind", "target", "relay")},
+		LateRowsTotal:                        TargetCounter{r.counters("nervix_late_rows_total", "Rows older than the start of the window that counted them, rows that missed one or all of their ALIGNED windows, and rows that reached a join behind its horizon.", "domain", "target_kind", "target")},
+		MissingRowsTotal:                     TargetCounter{r.counters("nervix_missing_rows_total", "Left rows of a join that went to ON MISSING.", "domain", "target_kind", "target")},
+		JoinBufferBytes:                      TargetGauge{r.gauges("nervix_join_buffer_bytes", "Bytes of the rows that a join stores, without the newest row of each key of its table.", "domain", "target_kind", "target")},
+		JoinWaitingRows:                      AwaitedGauge{r.gauges("nervix_join_waiting_rows", "Left rows that a join stores, by the source that it waits for.", "domain", "target_kind", "target", "ingestor")},
+		RetainedRowsDiscardedTotal:           LossCounter{r.counters("nervix_retained_rows_discarded_total", "Rows that windows, joins, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them.", "loss")},
 		GuestCallbacksTotal:                  TargetCounter{r.counters("nervix_guest_callbacks_total", "Batches, timers and flushes that the guest of a WASM processor was called for.", "domain", "target_kind", "target")},
 		GuestSecondsTotal:                    TargetCounter{r.counters("nervix_guest_seconds_total", "Time in those callbacks, with the starts, loads and saves that they needed.", "domain", "target_kind", "target")},
 		GuestFuelTotal:                       TargetCounter{r.counters("nervix_guest_fuel_total", "Fuel that the guest has used.", "domain", "target_kind", "target")},

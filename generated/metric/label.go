@@ -19,6 +19,7 @@ const (
 	TargetKindInferencer      = "INFERENCER"
 	TargetKindEmitter         = "EMITTER"
 	TargetKindLookup          = "LOOKUP"
+	TargetKindJoin            = "JOIN"
 )
 
 // The values of the label direction: way of the records as seen from the target.
@@ -58,6 +59,7 @@ const (
 	HoldDomainPause    = "domain_pause"
 	HoldMemoryPressure = "memory_pressure"
 	HoldHandoff        = "handoff"
+	HoldJoin           = "join"
 )
 
 // The values of the label holding: what memory is held for: records on their way in, batches that wait for a consumer or for their outcome on another node, rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their way from and to sessions, records in the client libraries of sources and sinks, or the instances of WASM guests.
@@ -562,6 +564,16 @@ func (l StateLabels) values() []string {
 	return []string{l.Domain, l.TargetKind, l.Target, l.Relay}
 }
 
+// StateCounter is a counter family over StateLabels.
+type StateCounter struct {
+	vector *prometheus.CounterVec
+}
+
+// With gives the handle of one series. Keep the handle; the lookup is not for hot paths.
+func (f StateCounter) With(labels StateLabels) prometheus.Counter {
+	return f.vector.WithLabelValues(labels.values()...)
+}
+
 // StateWatched is a family over StateLabels that is read when it is scraped.
 type StateWatched struct {
 	collector *watcher
@@ -571,6 +583,33 @@ type StateWatched struct {
 // and safe for concurrent use; a second watch of the same labels replaces the first.
 func (f StateWatched) Watch(labels StateLabels, read func() float64) (stop func()) {
 	return f.collector.watch(labels.values(), read)
+}
+
+// AwaitedLabels: one join and a source that it waits for.
+type AwaitedLabels struct {
+	// Domain: name of the domain.
+	Domain string
+	// TargetKind: kind of the measured node.
+	TargetKind string
+	// Target: name of the measured node.
+	Target string
+	// Ingestor: name of an ingestor upstream of the target.
+	Ingestor string
+}
+
+// values gives the label values in the order of the family.
+func (l AwaitedLabels) values() []string {
+	return []string{l.Domain, l.TargetKind, l.Target, l.Ingestor}
+}
+
+// AwaitedGauge is a gauge family over AwaitedLabels.
+type AwaitedGauge struct {
+	vector *prometheus.GaugeVec
+}
+
+// With gives the handle of one series. Keep the handle; the lookup is not for hot paths.
+func (f AwaitedGauge) With(labels AwaitedLabels) prometheus.Gauge {
+	return f.vector.WithLabelValues(labels.values()...)
 }
 
 // MessageErrorLabels: message errors of one node.

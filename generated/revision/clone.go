@@ -1206,6 +1206,23 @@ func (v *Correlator) Clone() *Correlator {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Join) Clone() *Join {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.LeftKey = *v.LeftKey.Clone()
+	c.RightKey = *v.RightKey.Clone()
+	c.Where = v.Where.Clone()
+	c.Delete = v.Delete.Clone()
+	if v.MissingRelay != nil {
+		copied := *v.MissingRelay
+		c.MissingRelay = &copied
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Generator) Clone() *Generator {
 	if v == nil {
 		return nil
@@ -1263,6 +1280,18 @@ func (v *WindowProcessor) Clone() *WindowProcessor {
 	c.Groups = append(v.Groups[:0:0], v.Groups...)
 	c.Emit = v.Emit.Clone()
 	c.Calendar = v.Calendar.Clone()
+	c.Latest = v.Latest.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *LatestBy) Clone() *LatestBy {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Key = append(v.Key[:0:0], v.Key...)
+	c.Delete = v.Delete.Clone()
 	return &c
 }
 
@@ -1751,6 +1780,8 @@ func CloneProcessorOperation(value ProcessorOperation) ProcessorOperation {
 	case *Guest:
 		return v.Clone()
 	case *Inference:
+		return v.Clone()
+	case *Join:
 		return v.Clone()
 	}
 	return nil

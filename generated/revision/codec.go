@@ -344,6 +344,9 @@ func (v *WindowProcessor) WireSize() canonical.Size {
 	if v.Calendar != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 10))
 	}
+	if v.Latest != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 11))
+	}
 	return size
 }
 

@@ -353,6 +353,9 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("Correlator", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Correlator(), canonical.SizeOf(4, 1), revision.CorrelatorToWire, revision.CorrelatorFromWire, (*revision.Correlator).Equal, (*revision.Correlator).Clone))
 	})
+	t.Run("Join", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Join(), canonical.SizeOf(8, 4), revision.JoinToWire, revision.JoinFromWire, (*revision.Join).Equal, (*revision.Join).Clone))
+	})
 	t.Run("Generator", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Generator(), canonical.SizeOf(1, 0), revision.GeneratorToWire, revision.GeneratorFromWire, (*revision.Generator).Equal, (*revision.Generator).Clone))
 	})
@@ -373,6 +376,9 @@ func TestRoundTrip(t *testing.T) {
 			Encode: (*revision.WindowProcessor).Encode,
 			Equal:  (*revision.WindowProcessor).Equal,
 		})
+	})
+	t.Run("LatestBy", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.LatestBy(), canonical.SizeOf(0, 2), revision.LatestByToWire, revision.LatestByFromWire, (*revision.LatestBy).Equal, (*revision.LatestBy).Clone))
 	})
 	t.Run("Emit", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Emit(), canonical.SizeOf(2, 1), revision.EmitToWire, revision.EmitFromWire, (*revision.Emit).Equal, (*revision.Emit).Clone))

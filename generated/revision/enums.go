@@ -109,7 +109,7 @@ const (
 	ColumnSourceGenerated
 	// The left row of a correlation.
 	ColumnSourceLeft
-	// The right row of a correlation.
+	// The right row of a correlation or a join.
 	ColumnSourceRight
 	// Materialized state of the declared relays, their columns in declared order.
 	ColumnSourceState
@@ -543,10 +543,12 @@ const (
 	NodeKindWasmProcessor
 	// A model run over rows.
 	NodeKindInferencer
+	// Rows with their partners of equal keys.
+	NodeKindJoin
 )
 
 // nodeKindTotal is the number of values of NodeKind.
-const nodeKindTotal = 13
+const nodeKindTotal = 14
 
 var nodeKindNames = [nodeKindTotal]string{
 	"RELAY",
@@ -562,6 +564,7 @@ var nodeKindNames = [nodeKindTotal]string{
 	"LOOKUP",
 	"WASM_PROCESSOR",
 	"INFERENCER",
+	"JOIN",
 }
 var nodeKindTexts = [nodeKindTotal]string{
 	"RELAY",
@@ -577,6 +580,7 @@ var nodeKindTexts = [nodeKindTotal]string{
 	"LOOKUP",
 	"WASM_PROCESSOR",
 	"INFERENCER",
+	"JOIN",
 }
 
 // Valid tells whether v is a declared value.
@@ -1557,6 +1561,64 @@ func ParseMatchOrder(name string) (MatchOrder, bool) {
 	for i, candidate := range matchOrderNames {
 		if candidate == name {
 			return MatchOrder(i), true
+		}
+	}
+	return 0, false
+}
+
+// JoinMatch: Which rows of its key are the partners of a left row.
+type JoinMatch uint8
+
+// Values of JoinMatch.
+const (
+	// The current one.
+	JoinMatchLatest JoinMatch = iota
+	// The last one that is not dated after it.
+	JoinMatchAsof
+	// Each one in a span around its time.
+	JoinMatchWithin
+)
+
+// joinMatchTotal is the number of values of JoinMatch.
+const joinMatchTotal = 3
+
+var joinMatchNames = [joinMatchTotal]string{
+	"LATEST",
+	"ASOF",
+	"WITHIN",
+}
+var joinMatchTexts = [joinMatchTotal]string{
+	"LATEST",
+	"ASOF",
+	"WITHIN",
+}
+
+// Valid tells whether v is a declared value.
+func (v JoinMatch) Valid() bool {
+	return int(v) < joinMatchTotal
+}
+
+// String gives the name in the spec.
+func (v JoinMatch) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("JoinMatch(%d)", uint8(v))
+	}
+	return joinMatchNames[v]
+}
+
+// Text gives the form that people read.
+func (v JoinMatch) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("JoinMatch(%d)", uint8(v))
+	}
+	return joinMatchTexts[v]
+}
+
+// ParseJoinMatch finds a value by the name in the spec.
+func ParseJoinMatch(name string) (JoinMatch, bool) {
+	for i, candidate := range joinMatchNames {
+		if candidate == name {
+			return JoinMatch(i), true
 		}
 	}
 	return 0, false

@@ -1138,6 +1138,28 @@ func (a *Correlator) Equal(b *Correlator) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Join) Equal(b *Join) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Right == b.Right &&
+		a.RightSchema == b.RightSchema &&
+		a.Match == b.Match &&
+		a.LeftKey.Equal(&b.LeftKey) &&
+		a.RightKey.Equal(&b.RightKey) &&
+		a.Where.Equal(b.Where) &&
+		a.Before == b.Before &&
+		a.After == b.After &&
+		a.Lateness == b.Lateness &&
+		a.Idle == b.Idle &&
+		a.MaxLag == b.MaxLag &&
+		a.Delete.Equal(b.Delete) &&
+		a.TTL == b.TTL &&
+		a.KeepsMissing == b.KeepsMissing &&
+		(a.MissingRelay == nil) == (b.MissingRelay == nil) && (a.MissingRelay == nil || *a.MissingRelay == *b.MissingRelay)
+}
+
+// Equal compares all fields deeply.
 func (a *Generator) Equal(b *Generator) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1195,7 +1217,17 @@ func (a *WindowProcessor) Equal(b *WindowProcessor) bool {
 		a.Gap == b.Gap &&
 		a.UntilEnd == b.UntilEnd &&
 		a.Emit.Equal(b.Emit) &&
-		a.Calendar.Equal(b.Calendar)
+		a.Calendar.Equal(b.Calendar) &&
+		a.Latest.Equal(b.Latest)
+}
+
+// Equal compares all fields deeply.
+func (a *LatestBy) Equal(b *LatestBy) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return equalUint32Lists(a.Key, b.Key) &&
+		a.Delete.Equal(b.Delete)
 }
 
 // Equal compares all fields deeply.
@@ -1719,6 +1751,9 @@ func EqualProcessorOperation(a, b ProcessorOperation) bool {
 		return same && x.Equal(y)
 	case *Inference:
 		y, same := b.(*Inference)
+		return same && x.Equal(y)
+	case *Join:
+		y, same := b.(*Join)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

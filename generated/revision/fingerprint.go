@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "32013e5764ed668a242ec35cedd6fafa5b0d7a1caeae428ba672b8f1a644e103"
+const Fingerprint = "55f6b6fa0d47d2615a981e6c05b479da1732b681c99df1a726329250da8a0da5"

@@ -1176,6 +1176,44 @@ type Correlator struct {
 	RightTimeout *uint32
 }
 
+// Join: Processor plan of a join. The inputs are those of the left side, then those of the right.
+// Its routes read INPUT and RIGHT. Spans are nanoseconds.
+type Join struct {
+	// Right: Index of the first input of the right side.
+	Right uint32
+	// RightSchema: Schema of the right inputs; that of the processor is the left one.
+	RightSchema uint32
+	// Match: Choice of the partners.
+	Match JoinMatch
+	// LeftKey: Key of a left row; reads INPUT.
+	LeftKey Values
+	// RightKey: Key of a right row, with the same types; reads RIGHT.
+	RightKey Values
+	// Where: The further conditions of WITHIN; reads INPUT and RIGHT.
+	Where *Filter
+	// Before: How much earlier a partner of WITHIN may be.
+	Before int64
+	// After: How much later it may be.
+	After int64
+	// Lateness: Of ASOF and WITHIN.
+	Lateness int64
+	// Idle: Silence after which a source advances to the time that it has caught up with; of ASOF and
+	// WITHIN.
+	Idle int64
+	// MaxLag: How far the table of LATEST may be behind the arrival of a left row.
+	MaxLag int64
+	// Delete: Tells the right rows that delete their key; reads RIGHT.
+	Delete *Filter
+	// TTL: Age from which a version matches nothing; 0 for none.
+	TTL int64
+	// KeepsMissing: A left row without partner goes to the routes, and every column of RIGHT is
+	// nullable there.
+	KeepsMissing bool
+	// MissingRelay: Relay of left rows without partner. Without it and KeepsMissing, they are
+	// dropped.
+	MissingRelay *uint32
+}
+
 // Generator: Plan of a generator, which has no inputs; its only dependency is the state that it
 // reads.
 type Generator struct {
@@ -1250,6 +1288,16 @@ type WindowProcessor struct {
 	// Calendar: Present for aligned windows that follow a calendar. Width and Step then have the
 	// longest usual length of its unit.
 	Calendar *Calendar
+	// Latest: Present for LATEST BY. The TTL of Emit is then that of a row.
+	Latest *LatestBy
+}
+
+// LatestBy: A window that aggregates the newest row of each key, and saves those rows.
+type LatestBy struct {
+	// Key: Columns of the input.
+	Key []uint32
+	// Delete: Tells the rows that delete their key; reads INPUT.
+	Delete *Filter
 }
 
 // Emit: How a window emits its groups while it is open. It saves their aggregates instead of its

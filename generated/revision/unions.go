@@ -302,6 +302,7 @@ func (*Correlator) isProcessorOperation()      {}
 func (*Generator) isProcessorOperation()       {}
 func (*Guest) isProcessorOperation()           {}
 func (*Inference) isProcessorOperation()       {}
+func (*Join) isProcessorOperation()            {}
 
 // ProcessorOperationVisitor has one method per variant, so that a new variant fails to compile
 // until every visitor deals with it.
@@ -315,6 +316,7 @@ type ProcessorOperationVisitor[R any] interface {
 	VisitGenerator(*Generator) R
 	VisitGuest(*Guest) R
 	VisitInference(*Inference) R
+	VisitJoin(*Join) R
 }
 
 // VisitProcessorOperation calls the method of the value's variant; value must not be nil.
@@ -338,6 +340,8 @@ func VisitProcessorOperation[R any](value ProcessorOperation, visitor ProcessorO
 		return visitor.VisitGuest(v)
 	case *Inference:
 		return visitor.VisitInference(v)
+	case *Join:
+		return visitor.VisitJoin(v)
 	}
 	panic("revision: nil ProcessorOperation")
 }

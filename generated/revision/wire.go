@@ -1345,13 +1345,13 @@ func CertificateFromWire(d *canonical.Decoder, v *Certificate) {
 
 // IdentityToWire fills the wire form of the record.
 func IdentityToWire(e *canonical.Encoder, v *Identity) {
-	e.Enum("kind", 0, uint8(v.Kind), 13)
+	e.Enum("kind", 0, uint8(v.Kind), 14)
 	e.Text("name", 0, v.Name)
 }
 
 // IdentityFromWire reads the wire form of the record.
 func IdentityFromWire(d *canonical.Decoder, v *Identity) {
-	v.Kind = NodeKind(d.Enum("kind", 0, 13))
+	v.Kind = NodeKind(d.Enum("kind", 0, 14))
 	v.Name = d.Text("name", 0)
 }
 
@@ -2274,6 +2274,75 @@ func CorrelatorFromWire(d *canonical.Decoder, v *Correlator) {
 	}
 }
 
+// JoinToWire fills the wire form of the record.
+func JoinToWire(e *canonical.Encoder, v *Join) {
+	e.Uint32(0, v.Right)
+	e.Uint32(4, v.RightSchema)
+	e.Enum("match", 8, uint8(v.Match), 3)
+	if e.Enter("left_key", 0, canonical.SizeOf(1, 2)) {
+		ValuesToWire(e, &v.LeftKey)
+		e.Leave()
+	}
+	if e.Enter("right_key", 1, canonical.SizeOf(1, 2)) {
+		ValuesToWire(e, &v.RightKey)
+		e.Leave()
+	}
+	if v.Where != nil && e.Enter("where", 2, canonical.SizeOf(1, 1)) {
+		FilterToWire(e, v.Where)
+		e.Leave()
+	}
+	e.Int64(16, v.Before)
+	e.Int64(24, v.After)
+	e.Int64(32, v.Lateness)
+	e.Int64(40, v.Idle)
+	e.Int64(48, v.MaxLag)
+	if v.Delete != nil && e.Enter("delete", 3, canonical.SizeOf(1, 1)) {
+		FilterToWire(e, v.Delete)
+		e.Leave()
+	}
+	e.Int64(56, v.TTL)
+	e.Bool(80, v.KeepsMissing)
+	if v.MissingRelay != nil {
+		e.Bool(81, true)
+		e.Uint32(12, *v.MissingRelay)
+	}
+}
+
+// JoinFromWire reads the wire form of the record.
+func JoinFromWire(d *canonical.Decoder, v *Join) {
+	v.Right = d.Uint32(0)
+	v.RightSchema = d.Uint32(4)
+	v.Match = JoinMatch(d.Enum("match", 8, 3))
+	if d.Enter("left_key", 0) {
+		ValuesFromWire(d, &v.LeftKey)
+		d.Leave()
+	}
+	if d.Enter("right_key", 1) {
+		ValuesFromWire(d, &v.RightKey)
+		d.Leave()
+	}
+	if d.Has(2) && d.Enter("where", 2) {
+		v.Where = new(Filter)
+		FilterFromWire(d, v.Where)
+		d.Leave()
+	}
+	v.Before = d.Int64(16)
+	v.After = d.Int64(24)
+	v.Lateness = d.Int64(32)
+	v.Idle = d.Int64(40)
+	v.MaxLag = d.Int64(48)
+	if d.Has(3) && d.Enter("delete", 3) {
+		v.Delete = new(Filter)
+		FilterFromWire(d, v.Delete)
+		d.Leave()
+	}
+	v.TTL = d.Int64(56)
+	v.KeepsMissing = d.Bool(80)
+	if d.Bool(81) {
+		v.MissingRelay = new(d.Uint32(12))
+	}
+}
+
 // GeneratorToWire fills the wire form of the record.
 func GeneratorToWire(e *canonical.Encoder, v *Generator) {
 	e.Int64(0, v.Interval)
@@ -2387,6 +2456,10 @@ func WindowProcessorToWire(e *canonical.Encoder, v *WindowProcessor) {
 		CalendarToWire(e, v.Calendar)
 		e.Leave()
 	}
+	if v.Latest != nil && e.Enter("latest", 10, canonical.SizeOf(0, 2)) {
+		LatestByToWire(e, v.Latest)
+		e.Leave()
+	}
 }
 
 // WindowProcessorFromWire reads the wire form of the record.
@@ -2432,6 +2505,30 @@ func WindowProcessorFromWire(d *canonical.Decoder, v *WindowProcessor) {
 	if d.Has(9) && d.Enter("calendar", 9) {
 		v.Calendar = new(Calendar)
 		CalendarFromWire(d, v.Calendar)
+		d.Leave()
+	}
+	if d.Has(10) && d.Enter("latest", 10) {
+		v.Latest = new(LatestBy)
+		LatestByFromWire(d, v.Latest)
+		d.Leave()
+	}
+}
+
+// LatestByToWire fills the wire form of the record.
+func LatestByToWire(e *canonical.Encoder, v *LatestBy) {
+	e.Uint32List("key", 0, v.Key)
+	if v.Delete != nil && e.Enter("delete", 1, canonical.SizeOf(1, 1)) {
+		FilterToWire(e, v.Delete)
+		e.Leave()
+	}
+}
+
+// LatestByFromWire reads the wire form of the record.
+func LatestByFromWire(d *canonical.Decoder, v *LatestBy) {
+	v.Key = d.Uint32List("key", 0)
+	if d.Has(1) && d.Enter("delete", 1) {
+		v.Delete = new(Filter)
+		FilterFromWire(d, v.Delete)
 		d.Leave()
 	}
 }
@@ -3586,6 +3683,9 @@ func ProcessorOperationToWire(e *canonical.Encoder, value ProcessorOperation) {
 	case *Inference:
 		e.Variant(9, canonical.SizeOf(0, 5))
 		InferenceToWire(e, v)
+	case *Join:
+		e.Variant(10, canonical.SizeOf(8, 4))
+		JoinToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -3593,7 +3693,7 @@ func ProcessorOperationToWire(e *canonical.Encoder, value ProcessorOperation) {
 
 // ProcessorOperationFromWire reads the wire form of the union.
 func ProcessorOperationFromWire(d *canonical.Decoder) ProcessorOperation {
-	switch d.Variant(9) {
+	switch d.Variant(10) {
 	case 1:
 		v := new(Junction)
 		JunctionFromWire(d, v)
@@ -3629,6 +3729,10 @@ func ProcessorOperationFromWire(d *canonical.Decoder) ProcessorOperation {
 	case 9:
 		v := new(Inference)
 		InferenceFromWire(d, v)
+		return v
+	case 10:
+		v := new(Join)
+		JoinFromWire(d, v)
 		return v
 	}
 	return nil

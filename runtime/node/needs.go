@@ -33,6 +33,7 @@ func (needsOf) VisitGenerator(*revision.Generator) Needs       { return 0 }
 func (needsOf) VisitInference(*revision.Inference) Needs       { return 0 }
 func (needsOf) VisitReorderer(*revision.Reorderer) Needs       { return needsPositions }
 func (needsOf) VisitCorrelator(*revision.Correlator) Needs     { return needsPositions }
+func (needsOf) VisitJoin(*revision.Join) Needs                 { return needsPositions | needsProgress }
 func (needsOf) VisitGuest(*revision.Guest) Needs               { return needsPositions }
 
 func (needsOf) VisitWindowProcessor(plan *revision.WindowProcessor) Needs {

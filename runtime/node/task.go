@@ -82,6 +82,7 @@ type Task struct {
 	asked    atomic.Uint32
 	counted  atomic.Bool // another task has asked for positions
 	upstream atomic.Pointer[upstream]
+	sides    operator.Sides // of a join
 	barriers barriers
 	worked   int // what was taken from the backlog so far
 

@@ -140,6 +140,7 @@ const (
 	OperationCorrelate
 	OperationUnnest
 	OperationInferencer
+	OperationJoin
 )
 
 var operationNames = [...]string{
@@ -157,6 +158,7 @@ var operationNames = [...]string{
 	OperationCorrelate:   "correlate",
 	OperationUnnest:      "unnest",
 	OperationInferencer:  "inferencer",
+	OperationJoin:        "join",
 }
 
 // String returns the name that error records carry.

@@ -19,8 +19,12 @@ families:
   - {name: ack_outcomes_total, type: counter, label_set: DomainOutcome, doc: "Outcomes of source records; a group of a source without acknowledgement counts once"}
   - {name: rows_lost_total, type: counter, label_set: Loss, doc: "Rows that are gone for good. Once read, only those of sources and emitters without acknowledgement, those of DETACHED consumers and those whose dead letter fails can be lost"}
   - {name: rows_waiting_for_state, type: watched, label_set: State, doc: "Rows that REQUIRED WAIT holds in a step until the relay has a row for their branch"}
-  - {name: late_rows_total, type: counter, label_set: Target, doc: "Rows older than the start of the window that counted them, and rows that missed one or all of their ALIGNED windows"}
-  - {name: retained_rows_discarded_total, type: counter, label_set: Loss, doc: "Rows that windows, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them"}
+  - {name: rows_skipped_total, type: counter, label_set: State, doc: "Rows that REQUIRED SKIP has dropped because the relay had no row for their branch"}
+  - {name: late_rows_total, type: counter, label_set: Target, doc: "Rows older than the start of the window that counted them, rows that missed one or all of their ALIGNED windows, and rows that reached a join behind its horizon"}
+  - {name: missing_rows_total, type: counter, label_set: Target, doc: "Left rows of a join that went to ON MISSING"}
+  - {name: join_buffer_bytes, type: gauge, label_set: Target, doc: "Bytes of the rows that a join stores, without the newest row of each key of its table"}
+  - {name: join_waiting_rows, type: gauge, label_set: Awaited, doc: "Left rows that a join stores, by the source that it waits for"}
+  - {name: retained_rows_discarded_total, type: counter, label_set: Loss, doc: "Rows that windows, joins, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them"}
   - {name: guest_callbacks_total, type: counter, label_set: Target, doc: "Batches, timers and flushes that the guest of a WASM processor was called for"}
   - {name: guest_seconds_total, type: counter, label_set: Target, doc: "Time in those callbacks, with the starts, loads and saves that they needed"}
   - {name: guest_fuel_total, type: counter, label_set: Target, doc: "Fuel that the guest has used"}

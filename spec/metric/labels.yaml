@@ -1,7 +1,7 @@
 # Labels and label sets shared by the families.
 labels:
   - {name: domain, doc: "Name of the domain."}
-  - {name: target_kind, values: [RELAY, INGESTOR, REINGESTOR, JUNCTION, DEDUPLICATOR, REORDERER, WINDOW_PROCESSOR, CORRELATOR, GENERATOR, WASM_PROCESSOR, INFERENCER, EMITTER, LOOKUP], doc: "Kind of the measured node."}
+  - {name: target_kind, values: [RELAY, INGESTOR, REINGESTOR, JUNCTION, DEDUPLICATOR, REORDERER, WINDOW_PROCESSOR, CORRELATOR, GENERATOR, WASM_PROCESSOR, INFERENCER, EMITTER, LOOKUP, JOIN], doc: "Kind of the measured node."}
   - {name: target, doc: "Name of the measured node."}
   - {name: physical_node_id, doc: "Name of the cluster node."}
   - {name: direction, values: [received, sent], doc: "Way of the records as seen from the target."}
@@ -13,7 +13,7 @@ labels:
   - {name: operation, doc: "Operation of the structured message error."}
   - {name: policy, values: [ignore, log, send], doc: "Message error policy that applied."}
   - {name: stage, values: [source, decode, timestamp], doc: "What failed at an ingestor: the connection of its source, a payload, or an event timestamp."}
-  - {name: hold, values: [entity_pause, domain_pause, memory_pressure, handoff], doc: "What holds an ingestor."}
+  - {name: hold, values: [entity_pause, domain_pause, memory_pressure, handoff, join], doc: "What holds an ingestor."}
   - {name: holding, values: [intake, relays, routes, state, sessions, clients, guests], doc: "What memory is held for: records on their way in, batches that wait for a consumer or for their outcome on another node, rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their way from and to sessions, records in the client libraries of sources and sinks, or the instances of WASM guests."}
   - {name: loss, values: [stopped, evicted, dropped, forwarded, missed, undelivered, failed, unbuilt], doc: "Why rows were given up: their node ended before they had left it, their branch did, their ingestor had no room for them, another cluster node did not confirm that it took them, their system deleted them before the ingestor had read them, a NO_ACK emitter had queued them and its broker did not take them, a WASM guest failed while it had them, or their dead letter could not be built."}
   - {name: listener, values: [sessions, http, https, observability], doc: "The listener that a client came to."}
@@ -32,6 +32,7 @@ labels:
   - {name: way, values: [inbound, outbound], doc: "Whether the other node began, or this one."}
   - {name: node, doc: "The cluster node at the other end."}
   - {name: state, values: [idle, working, relay, sink, gate, state], doc: "What a step does: nothing, its work, or wait for a full relay, for its sink, at a gate that a change has closed, or for its state to come from another node."}
+  - {name: ingestor, doc: "Name of an ingestor upstream of the target."}
 label_sets:
   - {name: Channel, labels: [domain, relay, node], doc: "The batches of one relay on their way to another cluster node."}
   - {name: Reason, labels: [reason], doc: "Failed connections by reason."}
@@ -47,6 +48,7 @@ label_sets:
   - {name: Subscription, labels: [domain, relay], doc: "Subscriptions of one relay."}
   - {name: Target, labels: [domain, target_kind, target], doc: "One node of a domain."}
   - {name: State, labels: [domain, target_kind, target, relay], doc: "One step and a materialized relay that it reads."}
+  - {name: Awaited, labels: [domain, target_kind, target, ingestor], doc: "One join and a source that it waits for."}
   - {name: MessageError, labels: [domain, target_kind, target, operation, policy], doc: "Message errors of one node."}
   - {name: IngestError, labels: [domain, target_kind, target, stage], doc: "General failures of one ingestor."}
   - {name: Hold, labels: [domain, target_kind, target, hold], doc: "One ingestor and what holds it."}

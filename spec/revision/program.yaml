@@ -20,7 +20,7 @@ enums:
       - {name: PARTIAL_OUTPUT, doc: "The unfinished output of a failed row, every field nullable."}
       - {name: GENERATED, doc: "What a node made of the input, such as tensors or the columns of a guest."}
       - {name: LEFT, doc: The left row of a correlation.}
-      - {name: RIGHT, doc: The right row of a correlation.}
+      - {name: RIGHT, doc: The right row of a correlation or a join.}
       - {name: STATE, doc: "Materialized state of the declared relays, their columns in declared order."}
   - name: UnaryOperation
     doc: Operations on one column.

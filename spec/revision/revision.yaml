@@ -21,6 +21,7 @@ enums:
       - {name: LOOKUP, doc: "Hash map; it is no part of the graph, and every node holds it."}
       - {name: WASM_PROCESSOR, doc: A guest module run over rows.}
       - {name: INFERENCER, doc: A model run over rows.}
+      - {name: JOIN, doc: Rows with their partners of equal keys.}
   - name: BuildMode
     doc: Whether a revision executes (EP-059).
     values: [{name: PASSIVE, doc: Definitions stay inspectable; nothing runs.}, {name: RUNNING, doc: Sources and tasks run.}]
@@ -68,6 +69,9 @@ enums:
   - name: MatchOrder
     doc: Which matching row becomes the partner.
     values: [{name: EARLIEST, doc: The one that waits longest.}, {name: LATEST, doc: The one that came last.}]
+  - name: JoinMatch
+    doc: Which rows of its key are the partners of a left row.
+    values: [{name: LATEST, doc: The current one.}, {name: ASOF, doc: The last one that is not dated after it.}, {name: WITHIN, doc: Each one in a span around its time.}]
   - name: Tombstones
     doc: What becomes of a Kafka record without a value.
     values: [{name: SKIP, doc: It is acknowledged and makes no row.}, {name: KEEP, doc: It becomes a row whose fields are all null.}, {name: FAIL, doc: It is a general error of the ingestor.}]
@@ -429,6 +433,24 @@ structs:
       - {name: MaxTime, type: i64, doc: Nanoseconds of domain time that a row waits for a partner.}
       - {name: LeftTimeout, type: "?u32", doc: Relay of left rows without partner; they are dropped when absent.}
       - {name: RightTimeout, type: "?u32", doc: Relay of right rows without partner; they are dropped when absent.}
+  - name: Join
+    doc: Processor plan of a join. The inputs are those of the left side, then those of the right. Its routes read INPUT and RIGHT. Spans are nanoseconds.
+    fields:
+      - {name: Right, type: u32, doc: Index of the first input of the right side.}
+      - {name: RightSchema, type: u32, doc: Schema of the right inputs; that of the processor is the left one.}
+      - {name: Match, type: JoinMatch, doc: Choice of the partners.}
+      - {name: LeftKey, type: Values, doc: Key of a left row; reads INPUT.}
+      - {name: RightKey, type: Values, doc: "Key of a right row, with the same types; reads RIGHT."}
+      - {name: Where, type: "?Filter", doc: The further conditions of WITHIN; reads INPUT and RIGHT.}
+      - {name: Before, type: i64, doc: How much earlier a partner of WITHIN may be.}
+      - {name: After, type: i64, doc: How much later it may be.}
+      - {name: Lateness, type: i64, doc: Of ASOF and WITHIN.}
+      - {name: Idle, type: i64, doc: Silence after which a source advances to the time that it has caught up with; of ASOF and WITHIN.}
+      - {name: MaxLag, type: i64, doc: How far the table of LATEST may be behind the arrival of a left row.}
+      - {name: Delete, type: "?Filter", doc: Tells the right rows that delete their key; reads RIGHT.}
+      - {name: TTL, type: i64, doc: Age from which a version matches nothing; 0 for none.}
+      - {name: KeepsMissing, type: bool, doc: "A left row without partner goes to the routes, and every column of RIGHT is nullable there."}
+      - {name: MissingRelay, type: "?u32", doc: "Relay of left rows without partner. Without it and KeepsMissing, they are dropped."}
   - name: Generator
     doc: Plan of a generator, which has no inputs; its only dependency is the state that it reads.
     fields: [{name: Interval, type: i64, doc: Nanoseconds of domain time between rounds.}]
@@ -461,6 +483,12 @@ structs:
       - {name: UntilEnd, type: bool, doc: Only the end of a replay's input closes windows.}
       - {name: Emit, type: "?Emit", doc: "Present for EMIT EACH. Without an alignment, the window never closes."}
       - {name: Calendar, type: "?Calendar", doc: "Present for aligned windows that follow a calendar. Width and Step then have the longest usual length of its unit."}
+      - {name: Latest, type: "?LatestBy", doc: "Present for LATEST BY. The TTL of Emit is then that of a row."}
+  - name: LatestBy
+    doc: A window that aggregates the newest row of each key, and saves those rows.
+    fields:
+      - {name: Key, type: "[]u32", doc: Columns of the input.}
+      - {name: Delete, type: "?Filter", doc: Tells the rows that delete their key; reads INPUT.}
   - name: Emit
     doc: How a window emits its groups while it is open. It saves their aggregates instead of its rows.
     fields:
@@ -603,6 +631,6 @@ structs:
 unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire, TextWire]}
   - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource, ZeroMQSource, JetStreamSource, RedisStreamSource, SQSSource, PulsarSource]}
-  - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference]}
+  - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference, Join]}
   - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink, RabbitMQSink, SentrySink, SyslogSink, MongoDBSink, ClickhouseSink, IcebergSink, ParquetSink, LinesSink, ZeroMQSink, RedisStreamSink, SQSSink, PulsarSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

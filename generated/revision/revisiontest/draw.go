@@ -1188,7 +1188,7 @@ func Identity() *rapid.Generator[*revision.Identity] {
 // DrawIdentity draws a value that nests freely for depth levels.
 func DrawIdentity(t *rapid.T, _ int) *revision.Identity {
 	return &revision.Identity{
-		Kind: revision.NodeKind(rapid.Uint8Range(0, 12).Draw(t, "Kind")),
+		Kind: revision.NodeKind(rapid.Uint8Range(0, 13).Draw(t, "Kind")),
 		Name: canonicaltest.Text().Draw(t, "Name"),
 	}
 }
@@ -1969,6 +1969,40 @@ func DrawCorrelator(t *rapid.T, depth int) *revision.Correlator {
 	}
 }
 
+// Join draws values of any shape.
+func Join() *rapid.Generator[*revision.Join] {
+	return rapid.Custom(func(t *rapid.T) *revision.Join {
+		return DrawJoin(t, canonicaltest.Depth)
+	})
+}
+
+// DrawJoin draws a value that nests freely for depth levels.
+func DrawJoin(t *rapid.T, depth int) *revision.Join {
+	return &revision.Join{
+		Right:       rapid.Uint32().Draw(t, "Right"),
+		RightSchema: rapid.Uint32().Draw(t, "RightSchema"),
+		Match:       revision.JoinMatch(rapid.Uint8Range(0, 2).Draw(t, "Match")),
+		LeftKey:     *DrawValues(t, depth-1),
+		RightKey:    *DrawValues(t, depth-1),
+		Where: canonicaltest.Maybe(t, "Where", depth > 0, func() *revision.Filter {
+			return DrawFilter(t, depth-1)
+		}),
+		Before:   rapid.Int64().Draw(t, "Before"),
+		After:    rapid.Int64().Draw(t, "After"),
+		Lateness: rapid.Int64().Draw(t, "Lateness"),
+		Idle:     rapid.Int64().Draw(t, "Idle"),
+		MaxLag:   rapid.Int64().Draw(t, "MaxLag"),
+		Delete: canonicaltest.Maybe(t, "Delete", depth > 0, func() *revision.Filter {
+			return DrawFilter(t, depth-1)
+		}),
+		TTL:          rapid.Int64().Draw(t, "TTL"),
+		KeepsMissing: rapid.Bool().Draw(t, "KeepsMissing"),
+		MissingRelay: canonicaltest.Pointer(t, "MissingRelay", true, func() uint32 {
+			return rapid.Uint32().Draw(t, "MissingRelay")
+		}),
+	}
+}
+
 // Generator draws values of any shape.
 func Generator() *rapid.Generator[*revision.Generator] {
 	return rapid.Custom(func(t *rapid.T) *revision.Generator {
@@ -2070,6 +2104,28 @@ func DrawWindowProcessor(t *rapid.T, depth int) *revision.WindowProcessor {
 		}),
 		Calendar: canonicaltest.Maybe(t, "Calendar", depth > 0, func() *revision.Calendar {
 			return DrawCalendar(t, depth-1)
+		}),
+		Latest: canonicaltest.Maybe(t, "Latest", depth > 0, func() *revision.LatestBy {
+			return DrawLatestBy(t, depth-1)
+		}),
+	}
+}
+
+// LatestBy draws values of any shape.
+func LatestBy() *rapid.Generator[*revision.LatestBy] {
+	return rapid.Custom(func(t *rapid.T) *revision.LatestBy {
+		return DrawLatestBy(t, canonicaltest.Depth)
+	})
+}
+
+// DrawLatestBy draws a value that nests freely for depth levels.
+func DrawLatestBy(t *rapid.T, depth int) *revision.LatestBy {
+	return &revision.LatestBy{
+		Key: canonicaltest.List(t, "Key", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Key")
+		}),
+		Delete: canonicaltest.Maybe(t, "Delete", depth > 0, func() *revision.Filter {
+			return DrawFilter(t, depth-1)
 		}),
 	}
 }
@@ -2800,7 +2856,7 @@ func ProcessorOperation() *rapid.Generator[revision.ProcessorOperation] {
 
 // DrawProcessorOperation draws a value that nests freely for depth levels.
 func DrawProcessorOperation(t *rapid.T, depth int) revision.ProcessorOperation {
-	variants := 9
+	variants := 10
 	if depth <= 0 {
 		variants = 3
 	}
@@ -2821,6 +2877,8 @@ func DrawProcessorOperation(t *rapid.T, depth int) revision.ProcessorOperation {
 		return DrawGuest(t, depth-1)
 	case 7:
 		return DrawInference(t, depth-1)
+	case 8:
+		return DrawJoin(t, depth-1)
 	default:
 		return DrawCorrelator(t, depth-1)
 	}

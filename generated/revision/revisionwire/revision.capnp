@@ -48,7 +48,7 @@ enum ColumnSource {
   left @8;
   # The left row of a correlation.
   right @9;
-  # The right row of a correlation.
+  # The right row of a correlation or a join.
   state @10;
   # Materialized state of the declared relays, their columns in declared order.
 }
@@ -173,6 +173,8 @@ enum NodeKind {
   # A guest module run over rows.
   inferencer @12;
   # A model run over rows.
+  join @13;
+  # Rows with their partners of equal keys.
 }
 
 enum BuildMode {
@@ -383,6 +385,16 @@ enum MatchOrder {
   # The one that waits longest.
   latest @1;
   # The one that came last.
+}
+
+enum JoinMatch {
+  # Which rows of its key are the partners of a left row.
+  latest @0;
+  # The current one.
+  asof @1;
+  # The last one that is not dated after it.
+  within @2;
+  # Each one in a span around its time.
 }
 
 enum Tombstones {
@@ -1585,6 +1597,44 @@ struct Correlator {
   # Relay of right rows without partner; they are dropped when absent.
 }
 
+struct Join {
+  # Processor plan of a join. The inputs are those of the left side, then those of the right. Its
+  # routes read INPUT and RIGHT. Spans are nanoseconds.
+  right @0 :UInt32;
+  # Index of the first input of the right side.
+  rightSchema @1 :UInt32;
+  # Schema of the right inputs; that of the processor is the left one.
+  match @2 :JoinMatch;
+  # Choice of the partners.
+  leftKey @3 :Values;
+  # Key of a left row; reads INPUT.
+  rightKey @4 :Values;
+  # Key of a right row, with the same types; reads RIGHT.
+  where @5 :Filter;
+  # The further conditions of WITHIN; reads INPUT and RIGHT.
+  before @6 :Int64;
+  # How much earlier a partner of WITHIN may be.
+  after @7 :Int64;
+  # How much later it may be.
+  lateness @8 :Int64;
+  # Of ASOF and WITHIN.
+  idle @9 :Int64;
+  # Silence after which a source advances to the time that it has caught up with; of ASOF and
+  # WITHIN.
+  maxLag @10 :Int64;
+  # How far the table of LATEST may be behind the arrival of a left row.
+  delete @11 :Filter;
+  # Tells the right rows that delete their key; reads RIGHT.
+  ttl @12 :Int64;
+  # Age from which a version matches nothing; 0 for none.
+  keepsMissing @13 :Bool;
+  # A left row without partner goes to the routes, and every column of RIGHT is nullable there.
+  missingRelayPresent @14 :Bool;
+  # Whether missingRelay has a value.
+  missingRelay @15 :UInt32;
+  # Relay of left rows without partner. Without it and KeepsMissing, they are dropped.
+}
+
 struct Generator {
   # Plan of a generator, which has no inputs; its only dependency is the state that it reads.
   interval @0 :Int64;
@@ -1657,6 +1707,16 @@ struct WindowProcessor {
   calendar @11 :Calendar;
   # Present for aligned windows that follow a calendar. Width and Step then have the longest usual
   # length of its unit.
+  latest @12 :LatestBy;
+  # Present for LATEST BY. The TTL of Emit is then that of a row.
+}
+
+struct LatestBy {
+  # A window that aggregates the newest row of each key, and saves those rows.
+  key @0 :List(UInt32);
+  # Columns of the input.
+  delete @1 :Filter;
+  # Tells the rows that delete their key; reads INPUT.
 }
 
 struct Emit {
@@ -2108,6 +2168,7 @@ struct ProcessorOperation {
     generator @7 :Generator;
     guest @8 :Guest;
     inference @9 :Inference;
+    join @10 :Join;
   }
 }
 

@@ -47,6 +47,8 @@ type Host interface {
 	Taking() bool
 	// SourcesStarted reports whether all sources upstream have started.
 	SourcesStarted() bool
+	// Sides returns what tells a join how far its sides have come. It is always the same.
+	Sides() Sides
 }
 
 // Builder compiles the parts of a processor. It keeps the first fault, which fails the build, so a result may be nil.

@@ -103,7 +103,7 @@ type Failed struct {
 }
 
 // ErrLate is the cause for a row whose ALIGNED windows have all closed, or whose session has.
-var ErrLate failure.Failure = &failure.LateRow{}
+var ErrLate failure.Failure = &failure.LateRow{Reason: "every window that covers its time has closed"}
 
 // NewSet returns an empty set; origin is the version of the START AT of its domain.
 func NewSet(plan *revision.WindowProcessor, origin uint64) *Set {
