@@ -151,6 +151,10 @@ func (b processors) VisitCreateCorrelator(tree nspl.ICreateCorrelatorContext) mo
 	return b.build.correlator(tree, b.isDetached)
 }
 
+func (b processors) VisitCreateJoin(tree nspl.ICreateJoinContext) model.Model {
+	return b.build.join(tree, b.isDetached)
+}
+
 func (b processors) VisitCreateInferencer(tree nspl.ICreateInferencerContext) model.Model {
 	return b.build.inferencer(tree, b.isDetached)
 }

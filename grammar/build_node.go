@@ -100,12 +100,16 @@ func (b *builder) correlatorSide(path string, inputs nspl.IInputsContext, timeou
 	b.mark(path, inputs)
 	var side model.CorrelatorSide
 	side.Inputs, side.Collect = b.inputs(path, inputs)
-	b.mark(join(path, "timeout"), timeout)
-	side.Timeout = &model.TimeoutDrop{}
-	if relay := timeout.RelayRef(); relay != nil {
-		side.Timeout = &model.TimeoutSend{Relay: b.folded(join(path, "timeout.relay"), relay)}
-	}
+	side.Timeout = b.timeoutAction(join(path, "timeout"), timeout)
 	return side
+}
+
+func (b *builder) timeoutAction(path string, tree nspl.ITimeoutActionContext) model.TimeoutAction {
+	b.mark(path, tree)
+	if relay := tree.RelayRef(); relay != nil {
+		return &model.TimeoutSend{Relay: b.folded(join(path, "relay"), relay)}
+	}
+	return &model.TimeoutDrop{}
 }
 
 func (b *builder) inferencer(tree nspl.ICreateInferencerContext, detached bool) model.Model {

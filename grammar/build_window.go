@@ -33,6 +33,14 @@ func (b *builder) extent(m *model.WindowProcessor, tree nspl.IWindowExtentContex
 		}
 		m.Alignment = b.alignment(tree.WindowAlignment())
 	}
+	if latest := tree.LatestBy(); latest != nil {
+		b.mark("latest", latest)
+		m.Latest = &model.WindowLatest{}
+		for i, field := range latest.AllField() {
+			m.Latest.Keys = append(m.Latest.Keys, b.folded(list("latest", "keys", i), field))
+		}
+		m.Latest.Delete = b.deleteWhen("latest.delete", latest.DeleteWhen())
+	}
 	if groups := tree.GroupBy(); groups != nil {
 		b.mark("groups", groups)
 		for i, field := range groups.AllField() {

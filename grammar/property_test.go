@@ -203,7 +203,7 @@ func expressConflict(conflict *model.Conflict) {
 // kinds are the kinds that Models have.
 func kinds() []model.Kind {
 	var all []model.Kind
-	for kind := model.KindSchema; kind <= model.KindPlacement; kind++ {
+	for kind := model.KindSchema; kind.Valid(); kind++ {
 		all = append(all, kind)
 	}
 	return all

@@ -59,7 +59,7 @@ func (r renderer) VisitReorderer(m *model.Reorderer) string {
 // VisitWindowProcessor renders CREATE WINDOW PROCESSOR.
 func (r renderer) VisitWindowProcessor(m *model.WindowProcessor) string {
 	return r.create(m.Detached, "WINDOW PROCESSOR", m.Name) + r.from(m.Inputs, m.Collect, m.Filter) +
-		windowExtent(m) + prefixed(" GROUP BY ", strings.Join(m.Groups, ", ")) + emitEach(m.Emit) +
+		windowExtent(m) + latestBy(m.Latest) + prefixed(" GROUP BY ", strings.Join(m.Groups, ", ")) + emitEach(m.Emit) +
 		" " + renderBranching(m.Branching) + r.states(m.States) + each(m.Routes, "", r.windowRoute)
 }
 
@@ -116,6 +116,13 @@ func windowLateness(m *model.WindowAlignment) string {
 		return " LATENESS " + m.Lateness.Text
 	}
 	return ""
+}
+
+func latestBy(m *model.WindowLatest) string {
+	if m == nil {
+		return ""
+	}
+	return " LATEST BY " + strings.Join(m.Keys, ", ") + predicate(" DELETE WHEN ", m.Delete)
 }
 
 func emitEach(m *model.WindowEmit) string {
@@ -216,11 +223,15 @@ func renderAttachment(detached bool) string {
 
 // from renders the inputs of a node with a leading blank.
 func (r renderer) from(inputs []model.Input, collect *model.Collect, filter model.Expression) string {
-	text := " FROM " + each(inputs, ", ", renderInput)
+	return " FROM " + renderInputs(inputs, collect) + predicate(" FILTER WHERE ", filter)
+}
+
+func renderInputs(inputs []model.Input, collect *model.Collect) string {
+	text := each(inputs, ", ", renderInput)
 	if collect != nil {
 		text += " " + renderCollect(collect)
 	}
-	return text + predicate(" FILTER WHERE ", filter)
+	return text
 }
 
 func renderInput(input model.Input) string { return input.Relay + predicate(" WHERE ", input.Where) }

@@ -180,8 +180,8 @@ func expressRoute(route model.EntryRoute) model.EntryRoute {
 
 var (
 	bound   = []model.Kind{model.KindVhost, model.KindCodec, model.KindSignalingProtocol, model.KindInferencer, model.KindWasmProcessor, model.KindHashMap, model.KindClient}
-	movable = []model.Kind{model.KindIngestor, model.KindReingestor, model.KindGenerator, model.KindJunction, model.KindDeduplicator, model.KindCorrelator, model.KindReorderer, model.KindWindowProcessor, model.KindInferencer, model.KindWasmProcessor, model.KindEmitter, model.KindHashMap, model.KindRelay}
-	shown   = []model.Kind{model.KindRelay, model.KindIngestor, model.KindReingestor, model.KindEndpoint, model.KindJunction, model.KindDeduplicator, model.KindReorderer, model.KindCorrelator, model.KindEmitter, model.KindWindowProcessor, model.KindWasmProcessor, model.KindHashMap, model.KindPlacement, model.KindUdf}
+	movable = []model.Kind{model.KindIngestor, model.KindReingestor, model.KindGenerator, model.KindJunction, model.KindDeduplicator, model.KindCorrelator, model.KindJoin, model.KindReorderer, model.KindWindowProcessor, model.KindInferencer, model.KindWasmProcessor, model.KindEmitter, model.KindHashMap, model.KindRelay}
+	shown   = []model.Kind{model.KindRelay, model.KindIngestor, model.KindReingestor, model.KindEndpoint, model.KindJunction, model.KindDeduplicator, model.KindReorderer, model.KindCorrelator, model.KindJoin, model.KindEmitter, model.KindWindowProcessor, model.KindWasmProcessor, model.KindHashMap, model.KindPlacement, model.KindUdf}
 )
 
 // expressStatement makes a drawn statement one that NSPL text can express; false for those that

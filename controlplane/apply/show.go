@@ -51,6 +51,11 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
 			d.Changes[at].Note = "its groups stay, and a new aggregate counts only the rows from now on; " + planner.QuietGroups
 		}
 	}
+	for _, key := range planner.EmptyTables(base, target) {
+		if at := p.changeAt(key); at >= 0 {
+			d.Changes[at].Note = planner.EmptyTable
+		}
+	}
 	if p.Present.running {
 		p.assessEmitters(target)
 	}

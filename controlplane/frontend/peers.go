@@ -102,9 +102,10 @@ func (s *Server) ask(ctx context.Context, subject message.Subject) []inspect.Rea
 
 func (s *Server) answerReadings(ctx context.Context, from interconnect.Peer, subject *message.Subject) (*message.Readings, error) {
 	answer, err := s.readings(ctx, *subject)
-	for i := 0; !from.SameBuild && err == nil && i < len(answer.Nodes); i++ {
+	for i := 0; !from.SameBuild && err == nil && i < len(answer.Nodes); i++ { // A node of release 3 would refuse the answer.
+		answer.Nodes[i].Skipped = 0
 		if a := answer.Nodes[i].Activity; a != nil {
-			a.Awaiting = 0 // A node of release 3 would refuse the answer.
+			a.Awaiting = 0
 		}
 	}
 	return answer, err

@@ -40,6 +40,11 @@ func (d describer) VisitCorrelator(m *model.Correlator) bool {
 	return true
 }
 
+func (d describer) VisitJoin(m *model.Join) bool {
+	d.join(m)
+	return true
+}
+
 func (d describer) VisitWASMProcessor(m *model.WASMProcessor) bool {
 	d.guest(m)
 	return true

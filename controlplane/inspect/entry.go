@@ -30,6 +30,9 @@ func (d *description) ingestor(m *model.Ingestor) {
 	d.line("ready", installed && local.Readiness != nil && local.Readiness.Ready)
 	d.entryRoutes(m.Routes)
 	d.line("memory-backpressure", map[bool]string{true: "active", false: "inactive"}[local.Pressed])
+	if len(local.PausedBy) > 0 {
+		d.line("paused by join", strings.Join(local.PausedBy, ","))
+	}
 	d.connection(local)
 	d.transport(use, m.Source)
 	d.assignment(use, m.Source, local.Assignment)

@@ -2,11 +2,15 @@ package inspect
 
 import (
 	"slices"
+	"strings"
 
 	"nervix/controlplane/planner"
+	"nervix/controlplane/registry"
 	"nervix/controlplane/scheduler"
+	"nervix/generated/message"
 	"nervix/generated/model"
 	"nervix/grammar"
+	"nervix/runtime/text/instant"
 )
 
 func (d *description) reorderer(m *model.Reorderer) {
@@ -45,6 +49,48 @@ func (d *description) correlator(m *model.Correlator) {
 		d.output(i, route.Relay, "present", routeBranch(m.Branching), route.Flush)
 	}
 	d.localMetrics()
+}
+
+func (d *description) join(m *model.Join) {
+	d.head("join")
+	d.placement()
+	d.line("left", from(m.Left.Inputs))
+	d.line("right", from(m.Right.Inputs))
+	d.line("branch", branchName(m.Branching))
+	d.line("mode", attachment(m.Detached))
+	d.line("on", grammar.RenderExpr(m.Condition))
+	d.line("match", grammar.RenderMatch(m.Match))
+	d.line("on missing", grammar.RenderMissing(m.Missing))
+	d.durability(true)
+	d.retained()
+	local, _ := d.local()
+	if local.Join != nil {
+		d.standing(m, local.Join)
+	}
+	d.routes(m.Routes, m.Branching)
+	d.metrics(local)
+}
+
+// standing writes what a running join has counted, and what it waits for.
+func (d *description) standing(m *model.Join, r *message.JoinReading) {
+	d.line("missing_rows", r.Missing)
+	d.line("late_rows", r.Late)
+	if registry.TableInputs(m) != nil {
+		d.line("table_keys", r.Keys)
+	}
+	d.line("waiting_rows", r.Waiting)
+	d.line("waits for", orDash(strings.Join(r.WaitsFor, ",")))
+	d.line("buffer_rows", r.BufferRows)
+	d.line("buffer_bytes", r.BufferBytes)
+	if r.Limit > 0 {
+		d.line("buffer_limit_bytes", r.Limit)
+	}
+	if r.LeftTime != nil {
+		d.line("left time", string(instant.Append(nil, *r.LeftTime)))
+	}
+	if r.RightTime != nil {
+		d.line("right time", string(instant.Append(nil, *r.RightTime)))
+	}
 }
 
 // durability tells whether the state of a node is saved. Saved state is what its replicas get, if

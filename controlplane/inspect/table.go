@@ -65,7 +65,7 @@ func GraphTable(g *document.Graph) wire.Result {
 	for _, e := range g.Edges {
 		note := ""
 		if e.Kind != document.EdgeKindRows {
-			note = "(" + string(e.Kind) + ")"
+			note = "(" + diagram.Label(e) + ")"
 		}
 		from[e.To], to[e.From] = append(from[e.To], e.From.Name+note), append(to[e.From], e.To.Name+note)
 	}
@@ -101,6 +101,7 @@ func TrafficTable(d *document.Traffic) wire.Result {
 		if p.Awaiting >= 0.5 {
 			note = append(note, fmt.Sprintf("its source waits for acknowledgements %.0f %% of the time", 100*p.Awaiting))
 		}
+		note = append(note, joinNotes(&p)...)
 		var in, out, failed, retained, queue string
 		if f := p.Figures; f != nil {
 			in, out, failed = fmt.Sprint(f.RowsIn), fmt.Sprint(f.RowsOut), fmt.Sprint(f.MessageErrors+f.GeneralErrors)
@@ -120,6 +121,30 @@ func TrafficTable(d *document.Traffic) wire.Result {
 		t.add("node", node, "", "", "", "", "", "", "no answer")
 	}
 	return t.result()
+}
+
+// joinNotes tells of the rows that found no partner or no state, and of what waits for a join or in it.
+func joinNotes(p *document.PartTraffic) (notes []string) {
+	count := func(rows uint64, what string) {
+		if rows > 0 {
+			notes = append(notes, fmt.Sprintf("%d row(s) %s", rows, what))
+		}
+	}
+	if p.Figures != nil {
+		count(p.Figures.SkippedRows, "skipped for want of state")
+	}
+	if len(p.PausedBy) > 0 {
+		notes = append(notes, "paused by join "+strings.Join(p.PausedBy, ", "))
+	}
+	if j := p.Join; j != nil {
+		count(j.MissingRows, "missing")
+		count(j.LateRows, "late")
+		count(j.BufferRows, fmt.Sprintf("in a buffer of %d bytes", j.BufferBytes))
+		if len(j.WaitsFor) > 0 {
+			notes = append(notes, "waits for ingestor "+strings.Join(j.WaitsFor, ", "))
+		}
+	}
+	return notes
 }
 
 // timeText lists the shares that are worth a percent.

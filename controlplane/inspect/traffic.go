@@ -23,7 +23,7 @@ func (d *description) localMetrics() {
 	d.metrics(local)
 }
 
-// metrics writes the rows that wait for state, the error counts and the metric sections; none while nothing was measured.
+// metrics writes the rows that wait for state or lacked it, the error counts and the metric sections; none while nothing was measured.
 func (d *description) metrics(local execution.Inspection) {
 	number := 0
 	for _, wait := range local.States {
@@ -31,6 +31,9 @@ func (d *description) metrics(local execution.Inspection) {
 			d.line(fmt.Sprintf("waiting for state %d", number), fmt.Sprintf("relay=%s rows=%d", wait.Relay, rows))
 			number++
 		}
+	}
+	if local.Skipped > 0 {
+		d.line("skipped_rows", local.Skipped)
 	}
 	if local.MessageErrors+local.GeneralErrors > 0 {
 		d.line("message errors", local.MessageErrors)

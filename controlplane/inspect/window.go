@@ -79,6 +79,12 @@ func (d *description) extent(m *model.WindowProcessor) {
 			d.line("aligned", "OFFSET "+cmp.Or(aligned.Offset, none).Text+" LATENESS "+lateness)
 		}
 	}
+	if m.Latest != nil {
+		d.line("latest by", strings.Join(m.Latest.Keys, ", "))
+		if m.Latest.Delete != nil {
+			d.line("delete when", grammar.RenderExpr(m.Latest.Delete))
+		}
+	}
 	if len(m.Groups) > 0 {
 		d.line("group by", strings.Join(m.Groups, ", "))
 	}
@@ -139,7 +145,7 @@ func structuresOf(m *model.WindowProcessor) []*structure {
 			switch {
 			case used.storage == "moments" && len(call.Arguments) > 1:
 				used.input += ", " + grammar.RenderExpr(call.Arguments[1])
-			case m.Emit != nil && (used.storage == "sequence" || used.storage == "sorted map" && call.Function != "count_distinct"):
+			case m.Emit != nil && m.Latest == nil && (used.storage == "sequence" || used.storage == "sorted map" && call.Function != "count_distinct"):
 				used.storage = "summary" // no row leaves such a window, so it keeps none
 			}
 			for _, argument := range call.Arguments[min(2, len(call.Arguments)):] {

@@ -56,6 +56,12 @@ func (l nodeLowering) VisitCorrelator(m *contract.Correlator) {
 	l.lowered.Plan, l.lowered.State = l.correlator(m), l.correlatorState(m)
 }
 
+func (l nodeLowering) VisitJoin(m *contract.Join) {
+	l.within(m.Branch)
+	l.lowered.GateRelays = append(l.gates(m.Left.Inputs), l.gates(m.Right.Inputs)...)
+	l.lowered.Plan, l.lowered.State = l.join(m)
+}
+
 func (l nodeLowering) VisitGenerator(m *contract.Generator) {
 	l.within(m.Branch)
 	l.lowered.Plan = l.generator(m)

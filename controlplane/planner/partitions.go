@@ -93,9 +93,12 @@ func (o ownRelays) VisitProcessor(plan *revision.Processor) revision.Plan {
 			o.narrow(&route.Relay)
 		}
 	}
-	if correlator, is := plan.Operation.(*revision.Correlator); is {
-		o.narrow(correlator.LeftTimeout)
-		o.narrow(correlator.RightTimeout)
+	switch operation := plan.Operation.(type) {
+	case *revision.Correlator:
+		o.narrow(operation.LeftTimeout)
+		o.narrow(operation.RightTimeout)
+	case *revision.Join:
+		o.narrow(operation.MissingRelay)
 	}
 	return plan
 }

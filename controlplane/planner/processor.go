@@ -67,6 +67,13 @@ func (l *operationLowering) VisitReorderer(m *contract.Reorderer) {
 
 func (l *operationLowering) VisitWindow(m *contract.Window) {
 	l.lowered.Operation = l.aggregates.window(l.tables, m)
+	if m.Latest != nil { // it saves whole rows, which outlive any change of its groups and aggregates
+		l.saved = []string{"LATEST BY"}
+		for _, column := range m.Latest.Key {
+			l.saved = append(l.saved, structure(column))
+		}
+		return
+	}
 	l.saved = append([]string{"WINDOW PROCESSOR WIDTH " + boundText(m.Width) + " STEP " + boundText(m.Step)}, l.aggregates.meaning...)
 	if aligned := alignment(m); aligned != nil {
 		l.saved = append(l.saved, fmt.Sprintf("ALIGNED OFFSET %d ns", aligned.Offset))

@@ -86,9 +86,12 @@ func (a *accumulators) window(t *tables, m *contract.Window) *revision.WindowPro
 		lowered.Gap, lowered.Alignment = m.Session.Gap.Nanoseconds, &revision.Alignment{Lateness: m.Session.Lateness.Nanoseconds}
 	}
 	if m.Emit != nil {
-		lowered.Emit = &revision.Emit{Interval: m.Emit.Each.Nanoseconds, Required: a.required}
-		if m.Emit.TTL != nil {
-			lowered.Emit.TTL = m.Emit.TTL.Nanoseconds
+		lowered.Emit = &revision.Emit{Interval: m.Emit.Each.Nanoseconds, TTL: orZero(m.Emit.TTL), Required: a.required}
+	}
+	if m.Latest != nil {
+		lowered.Latest = &revision.LatestBy{Delete: t.filter(m.Latest.Delete)}
+		for _, column := range m.Latest.Key {
+			lowered.Latest.Key = append(lowered.Latest.Key, column.Index)
 		}
 	}
 	lowered.Arguments, lowered.Accumulators = t.values(a.arguments), a.list

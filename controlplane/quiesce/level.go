@@ -24,6 +24,9 @@ func LevelOf(base, candidate *registry.Graph, key model.Key) (level model.Level,
 	if !registry.IsNode(key.Kind) {
 		return level, differs
 	}
+	if existed && exists && key.Kind == model.KindIngestor && regroups(base, candidate, key) {
+		return model.LevelDomainPause, differs
+	}
 	for _, relation := range slices.Concat(base.Relate(key), candidate.Relate(key)) {
 		relay := relation.From
 		if relay == key {
@@ -36,4 +39,11 @@ func LevelOf(base, candidate *registry.Graph, key model.Key) (level model.Level,
 		}
 	}
 	return level, differs
+}
+
+// regroups reports whether the instances of an ingestor come together on one node for a join, or part again. Every node then builds anew.
+func regroups(base, candidate *registry.Graph, ingestor model.Key) bool {
+	_, before := base.Partitions(ingestor)
+	_, after := candidate.Partitions(ingestor)
+	return before != after && base.FeedsJoin(ingestor) != candidate.FeedsJoin(ingestor)
 }

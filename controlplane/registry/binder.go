@@ -64,6 +64,7 @@ func (binder) VisitJunction(*model.Junction) []binding               { return ni
 func (binder) VisitDeduplicator(*model.Deduplicator) []binding       { return nil }
 func (binder) VisitReorderer(*model.Reorderer) []binding             { return nil }
 func (binder) VisitWindowProcessor(*model.WindowProcessor) []binding { return nil }
+func (binder) VisitJoin(*model.Join) []binding                       { return nil }
 func (binder) VisitCorrelator(*model.Correlator) []binding           { return nil }
 func (binder) VisitEmitter(*model.Emitter) []binding                 { return nil }
 func (binder) VisitPlacement(*model.Placement) []binding             { return nil }

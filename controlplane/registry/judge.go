@@ -47,6 +47,7 @@ func (b *batch) validate(keys []model.Key) {
 	}
 	b.collisions()
 	b.conflicts()
+	b.cycles(keys)
 }
 
 // inUse reports the dropped models that others still require.

@@ -31,14 +31,15 @@ func (g *Graph) Partitions(key model.Key) (branch string, count int) {
 }
 
 // placedInstances is above 1 for a Kafka consumer group that feeds a partitioned branch. The instances stay together if records
-// bring their own times: the watermark needs the progress of all partitions of the topic in one place.
+// bring their own times: the watermark needs the progress of all partitions of the topic in one place. So does a join, which waits
+// until the ingestor has caught up.
 func (g *Graph) placedInstances(m *model.Ingestor) int {
 	kafka, is := m.Source.(*model.KafkaSource)
 	if _, dated := m.Timestamp.(*model.TimestampAt); !is || dated || kafka.ConsumerGroup == nil {
 		return 1
 	}
 	for _, route := range m.Routes {
-		if _, count := g.Partitions(model.Key{Kind: model.KindRelay, Name: route.Relay}); count > 1 {
+		if _, count := g.Partitions(model.Key{Kind: model.KindRelay, Name: route.Relay}); count > 1 && !g.FeedsJoin(m.ModelKey()) {
 			return int(min(max(kafka.Instances, 1), bound.Instances.Most))
 		}
 	}

@@ -15,12 +15,13 @@ type Discard struct {
 	Rows int
 }
 
-// CountDiscards fills in Ended, and Discards, Incomplete and Partial from the rows that each node retains. Those change with every record, so they are
+// CountDiscards fills in Ended and EmptyTables, and Discards, Incomplete and Partial from the rows that each node retains. Those change with every record, so they are
 // no part of the plan or of its basis.
 func (r *Inspection) CountDiscards(retained func(model.Key) int) {
 	keys := slices.Compact(slices.SortedFunc(slices.Values(r.emptied), registry.CompareKeys))
 	if len(r.changes) > 0 {
 		keys = r.changes[0].Base.Keys()
+		r.EmptyTables = planner.EmptyTables(r.changes[0].Base, r.changes[len(r.changes)-1].Candidate)
 	}
 	for _, key := range keys {
 		rows, ends, nulls, adds := retained(key), slices.Contains(r.emptied, key), false, false

@@ -35,6 +35,9 @@ func (r *Inspection) JSON() (string, error) {
 	for _, key := range r.Ended {
 		whole.Report.Ended = append(whole.Report.Ended, keyOf(key))
 	}
+	for _, key := range r.EmptyTables {
+		whole.Report.EmptyTables = append(whole.Report.EmptyTables, keyOf(key))
+	}
 	for _, d := range r.Discards {
 		whole.Report.Discards = append(whole.Report.Discards, document.RetainedRows{Node: keyOf(d.Node), Rows: d.Rows})
 	}

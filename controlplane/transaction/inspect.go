@@ -48,8 +48,10 @@ type Inspection struct {
 	Incomplete []Discard
 	// Partial are groups of EMIT EACH that stay, and whose new aggregate counts from the change on.
 	Partial []Discard
-	changes []*topology.Step
-	emptied []model.Key
+	// EmptyTables are the steps whose table lacks the rows that its sources have already sent.
+	EmptyTables []model.Key
+	changes     []*topology.Step
+	emptied     []model.Key
 }
 
 // OperationReport is what one operation contributes.

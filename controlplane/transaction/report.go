@@ -47,6 +47,9 @@ func (r *Inspection) Lines() []string {
 	for _, d := range r.Partial {
 		t.line("keeps", fmt.Sprintf("%d group(s) of %s; a new aggregate counts only the rows from the commit on; %s", d.Rows, keyText(d.Node), planner.QuietGroups))
 	}
+	for _, key := range r.EmptyTables {
+		t.line("empty table", keyText(key)+"; "+planner.EmptyTable)
+	}
 	operations, steps := r.ordered()
 	for _, o := range operations {
 		t.operation(&o)

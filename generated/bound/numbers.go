@@ -709,6 +709,8 @@ func VisitModel(v model.Model, path string, visit func(Number)) {
 		modelWASMProcessor(v, path, visit)
 	case *model.Emitter:
 		modelEmitter(v, path, visit)
+	case *model.Join:
+		modelJoin(v, path, visit)
 	}
 }
 
@@ -1271,6 +1273,9 @@ func modelWindowProcessor(v *model.WindowProcessor, path string, visit func(Numb
 	if v.Emit != nil {
 		modelWindowEmit(v.Emit, path+"emit.", visit)
 	}
+	if v.Latest != nil {
+		modelWindowLatest(v.Latest, path+"latest.", visit)
+	}
 }
 
 // modelCorrelator visits the numbers in field order; their paths begin with path.
@@ -1350,6 +1355,17 @@ func modelEmitter(v *model.Emitter, path string, visit func(Number)) {
 	}
 	modelFlush(v.Flush, path+"flush.", visit)
 	modelMessageError(v.MessageError, path+"message_error.", visit)
+}
+
+// modelJoin visits the numbers in field order; their paths begin with path.
+func modelJoin(v *model.Join, path string, visit func(Number)) {
+	modelJoinSide(&v.Left, path+"left.", visit)
+	modelJoinSide(&v.Right, path+"right.", visit)
+	modelExpression(v.Condition, path+"condition.", visit)
+	modelJoinMatch(v.Match, path+"match.", visit)
+	for i := range v.Routes {
+		modelRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
+	}
 }
 
 // modelEndpointAck visits the numbers in field order; their paths begin with path.
@@ -1489,6 +1505,13 @@ func modelWindowEmit(v *model.WindowEmit, path string, visit func(Number)) {
 	}
 }
 
+// modelWindowLatest visits the numbers in field order; their paths begin with path.
+func modelWindowLatest(v *model.WindowLatest, path string, visit func(Number)) {
+	if v.Delete != nil {
+		modelExpression(v.Delete, path+"delete.", visit)
+	}
+}
+
 // modelCorrelatorSide visits the numbers in field order; their paths begin with path.
 func modelCorrelatorSide(v *model.CorrelatorSide, path string, visit func(Number)) {
 	for i := range v.Inputs {
@@ -1536,6 +1559,28 @@ func modelClientBatch(v *model.ClientBatch, path string, visit func(Number)) {
 	modelByteSize(&v.MaxSize, path+"max_size.", visit)
 }
 
+// modelJoinSide visits the numbers in field order; their paths begin with path.
+func modelJoinSide(v *model.JoinSide, path string, visit func(Number)) {
+	for i := range v.Inputs {
+		modelInput(&v.Inputs[i], path+"inputs["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.Collect != nil {
+		modelCollect(v.Collect, path+"collect.", visit)
+	}
+}
+
+// modelJoinMatch visits the numbers in field order; their paths begin with path.
+func modelJoinMatch(v model.JoinMatch, path string, visit func(Number)) {
+	switch v := v.(type) {
+	case *model.MatchLatest:
+		modelMatchLatest(v, path, visit)
+	case *model.MatchAsof:
+		modelMatchAsof(v, path, visit)
+	case *model.MatchWithin:
+		modelMatchWithin(v, path, visit)
+	}
+}
+
 // modelAckParallel visits the numbers in field order; their paths begin with path.
 func modelAckParallel(v *model.AckParallel, path string, visit func(Number)) {
 	visit(number(Count, path+"max", v, &v.Max))
@@ -1564,7 +1609,46 @@ func modelTensorDimension(v *model.TensorDimension, path string, visit func(Numb
 	visit(number(Elements, path+"length", v, &v.Length))
 }
 
+// modelMatchLatest visits the numbers in field order; their paths begin with path.
+func modelMatchLatest(v *model.MatchLatest, path string, visit func(Number)) {
+	modelDuration(&v.MaxLag, path+"max_lag.", visit)
+	modelJoinTable(&v.Table, path+"table.", visit)
+}
+
+// modelMatchAsof visits the numbers in field order; their paths begin with path.
+func modelMatchAsof(v *model.MatchAsof, path string, visit func(Number)) {
+	modelJoinTiming(&v.Timing, path+"timing.", visit)
+	modelJoinTable(&v.Table, path+"table.", visit)
+}
+
+// modelMatchWithin visits the numbers in field order; their paths begin with path.
+func modelMatchWithin(v *model.MatchWithin, path string, visit func(Number)) {
+	if v.Before != nil {
+		modelDuration(v.Before, path+"before.", visit)
+	}
+	if v.After != nil {
+		modelDuration(v.After, path+"after.", visit)
+	}
+	modelJoinTiming(&v.Timing, path+"timing.", visit)
+}
+
 // modelRankingKey visits the numbers in field order; their paths begin with path.
 func modelRankingKey(v *model.RankingKey, path string, visit func(Number)) {
 	modelExpression(v.Value, path+"value.", visit)
+}
+
+// modelJoinTable visits the numbers in field order; their paths begin with path.
+func modelJoinTable(v *model.JoinTable, path string, visit func(Number)) {
+	if v.Delete != nil {
+		modelExpression(v.Delete, path+"delete.", visit)
+	}
+	if v.TTL != nil {
+		modelDuration(v.TTL, path+"ttl.", visit)
+	}
+}
+
+// modelJoinTiming visits the numbers in field order; their paths begin with path.
+func modelJoinTiming(v *model.JoinTiming, path string, visit func(Number)) {
+	modelDuration(&v.Lateness, path+"lateness.", visit)
+	modelDuration(&v.Idle, path+"idle.", visit)
 }

@@ -496,9 +496,73 @@ var (
 		Text:     "the body of a function",
 		readings: map[model.Scope]Reading{model.ScopeBare: Input},
 	}
+	// JoinRight: source predicate of a join's right side.
+	JoinRight = &Clause{
+		Context: function.ContextJoinRight,
+		Text:    "WITH … WHERE",
+		readings: map[model.Scope]Reading{
+			model.ScopeBare:   Right,
+			model.ScopeBranch: Branch,
+			model.ScopeRight:  Right,
+		},
+	}
+	// JoinCondition: ON of a join.
+	JoinCondition = &Clause{
+		Context: function.ContextJoinCondition,
+		Text:    "ON",
+		readings: map[model.Scope]Reading{
+			model.ScopeBare:  Input,
+			model.ScopeInput: Input,
+			model.ScopeRight: Right,
+		},
+	}
+	// JoinDelete: DELETE WHEN of a join.
+	JoinDelete = &Clause{
+		Context: function.ContextJoinDelete,
+		Text:    "DELETE WHEN",
+		readings: map[model.Scope]Reading{
+			model.ScopeBare:  Right,
+			model.ScopeRight: Right,
+		},
+	}
+	// JoinSet: SET of a join's route.
+	JoinSet = &Clause{
+		Context: function.ContextJoinSet,
+		Text:    "SET",
+		readings: map[model.Scope]Reading{
+			model.ScopeBare:    Working,
+			model.ScopeBranch:  Branch,
+			model.ScopeInput:   Input,
+			model.ScopeMessage: Working,
+			model.ScopeOutput:  Built,
+			model.ScopeRight:   Right,
+		},
+	}
+	// JoinWhere: WHERE of a join's route.
+	JoinWhere = &Clause{
+		Context: function.ContextJoinWhere,
+		Text:    "WHERE",
+		readings: map[model.Scope]Reading{
+			model.ScopeBare:    Finished,
+			model.ScopeBranch:  Branch,
+			model.ScopeInput:   Input,
+			model.ScopeMessage: Finished,
+			model.ScopeOutput:  Finished,
+			model.ScopeRight:   Right,
+		},
+	}
+	// LatestDelete: DELETE WHEN behind LATEST BY.
+	LatestDelete = &Clause{
+		Context: function.ContextLatestDelete,
+		Text:    "DELETE WHEN",
+		readings: map[model.Scope]Reading{
+			model.ScopeBare:  Input,
+			model.ScopeInput: Input,
+		},
+	}
 )
 
 // All lists the clauses in the order of the reference page.
 func All() []*Clause {
-	return []*Clause{IngestorFilter, IngestorSet, IngestorWhere, IngestorBranch, SourcePredicate, Filter, DeduplicateKey, OrderKey, RouteSet, RouteWhere, ReingestorBranch, GeneratorSet, GeneratorWhere, AggregateArgument, WindowSet, WindowWhere, TensorInput, GeneratedSet, GeneratedWhere, LeftPredicate, RightPredicate, Correlation, CorrelatorSet, CorrelatorWhere, EmitterPredicate, EmitterSet, EmitterWhere, HeaderArgument, RequestPart, Values, DirectWhere, GroupKey, Partition, Subscription, ErrorSet, GeneralErrorSet, StateDefault, Invoke, RankingKey, FunctionBody}
+	return []*Clause{IngestorFilter, IngestorSet, IngestorWhere, IngestorBranch, SourcePredicate, Filter, DeduplicateKey, OrderKey, RouteSet, RouteWhere, ReingestorBranch, GeneratorSet, GeneratorWhere, AggregateArgument, WindowSet, WindowWhere, TensorInput, GeneratedSet, GeneratedWhere, LeftPredicate, RightPredicate, Correlation, CorrelatorSet, CorrelatorWhere, EmitterPredicate, EmitterSet, EmitterWhere, HeaderArgument, RequestPart, Values, DirectWhere, GroupKey, Partition, Subscription, ErrorSet, GeneralErrorSet, StateDefault, Invoke, RankingKey, FunctionBody, JoinRight, JoinCondition, JoinDelete, JoinSet, JoinWhere, LatestDelete}
 }

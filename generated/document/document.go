@@ -24,11 +24,11 @@ const (
 	EdgeKindRows EdgeKind = "rows"
 	// EdgeKindError: the records of an error policy.
 	EdgeKindError EdgeKind = "error"
-	// EdgeKindTimeout: the rows of a correlator that found no partner.
+	// EdgeKindTimeout: the rows of a correlator or join that found no partner.
 	EdgeKindTimeout EdgeKind = "timeout"
 	// EdgeKindState: reads of materialized state. They are not counted.
 	EdgeKindState EdgeKind = "state"
-	// EdgeKindLeft: the left input of a correlator.
+	// EdgeKindLeft: the left input of a correlator or join.
 	EdgeKindLeft EdgeKind = "left"
 	// EdgeKindRight: its right input.
 	EdgeKindRight EdgeKind = "right"
@@ -73,6 +73,8 @@ const (
 	// ReasonUnknown: its node does not answer or runs a release that measures no times, or the waits
 	// form a cycle.
 	ReasonUnknown Reason = "unknown"
+	// ReasonJoin: the buffer of the join is full, so it pauses the sources that are ahead.
+	ReasonJoin Reason = "join"
 )
 
 // Role: what a node is to the consensus.
@@ -159,6 +161,11 @@ type Part struct {
 	// EmitEach: the interval of a window processor with EMIT EACH, whose retained rows are its
 	// groups.
 	EmitEach string `json:"emit_each,omitempty"`
+	// LatestBy: the key of a window processor with LATEST BY, which retains the newest row of each
+	// key instead.
+	LatestBy List[string] `json:"latest_by,omitempty"`
+	// Match: of a join: LATEST, ASOF or WITHIN.
+	Match string `json:"match,omitempty"`
 	// Schema: of a relay.
 	Schema string `json:"schema,omitempty"`
 	// Capacity: of a relay: the batches that each consumer may queue for each concrete branch.
@@ -256,12 +263,30 @@ type PartTraffic struct {
 	Recent *Times `json:"recent"`
 	// Connection: null until a source or sink has tried.
 	Connection *Connection `json:"connection"`
-	// Held: what keeps records out of an ingestor: entity_pause, domain_pause, handoff or
-	// memory_pressure.
+	// Held: what keeps records out of an ingestor: entity_pause, domain_pause, handoff,
+	// memory_pressure or join.
 	Held List[string] `json:"held"`
 	// Awaiting: the share of about the last second in which the source of an ingestor took no records
 	// because it waited for acknowledgements.
 	Awaiting float64 `json:"awaiting,omitempty"`
+	// PausedBy: the joins that pause an ingestor.
+	PausedBy List[string] `json:"paused_by,omitempty"`
+	// Join: of a join that runs.
+	Join *JoinTraffic `json:"join,omitempty"`
+}
+
+// JoinTraffic: how a join stands on all nodes that answered.
+type JoinTraffic struct {
+	// MissingRows: left rows that went to ON MISSING.
+	MissingRows uint64 `json:"missing_rows"`
+	// LateRows: rows that came behind its horizon.
+	LateRows uint64 `json:"late_rows"`
+	// BufferRows: stored rows, without the newest one of each key of its table.
+	BufferRows uint64 `json:"buffer_rows"`
+	// BufferBytes: their size.
+	BufferBytes uint64 `json:"buffer_bytes"`
+	// WaitsFor: the ingestors that the stored left rows wait for.
+	WaitsFor List[string] `json:"waits_for"`
 }
 
 // Figures: the counters and levels of a part on all nodes that answered.
@@ -283,6 +308,8 @@ type Figures struct {
 	WaitingRows *uint64 `json:"waiting_rows"`
 	// RetainedRows: rows in its state, also those of a materialized relay.
 	RetainedRows uint64 `json:"retained_rows"`
+	// SkippedRows: rows that REQUIRED SKIP has dropped since the step started.
+	SkippedRows uint64 `json:"skipped_rows,omitempty"`
 }
 
 // Queue: the batches that wait for one consumer of a relay.
@@ -625,6 +652,9 @@ type Report struct {
 	Incomplete List[RetainedRows] `json:"incomplete,omitempty"`
 	// Partial: groups of EMIT EACH in which a new aggregate counts from the change on.
 	Partial List[RetainedRows] `json:"partial,omitempty"`
+	// EmptyTables: the joins and windows whose table lacks the rows that its sources have already
+	// sent.
+	EmptyTables List[Key] `json:"empty_tables,omitempty"`
 	// Operations: in order.
 	Operations List[Operation] `json:"operations"`
 	// Steps: in order.

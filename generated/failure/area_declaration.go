@@ -997,6 +997,222 @@ func (f *FixedMonth) Locate(place Place) {
 	f.Place = place
 }
 
+// RacingState reports: a warning: a step reads materialized state although its rows and that
+// state both carry their times.
+//
+// Code racing_state, class Validation.
+type RacingState struct {
+	Relay string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *RacingState) Message() string {
+	return "a row gets the state that relay '" + f.Relay + "' has when the row is processed, not that of its own time, so a backlog gives wrong results"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *RacingState) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives racing_state.
+func (f *RacingState) Code() Code {
+	return CodeRacingState
+}
+
+// Class gives Validation.
+func (f *RacingState) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *RacingState) Hint() string {
+	if f.Relay == "" {
+		return ""
+	}
+	return "both sides have TIMESTAMP AT; write CREATE JOIN … WITH " + f.Relay + " ON … MATCH ASOF, or MATCH WITHIN for two streams"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *RacingState) Fields() []Field {
+	return []Field{
+		{"Relay", f.Relay},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *RacingState) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *RacingState) Is(target error) bool {
+	return target == CodeRacingState || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *RacingState) WithCause(cause error) *RacingState {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *RacingState) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *RacingState) Locate(place Place) {
+	f.Place = place
+}
+
+// IncompleteTable reports: a warning: the right side of MATCH LATEST or ASOF, or the input of
+// LATEST BY, does not get every change in time.
+//
+// Code incomplete_table, class Validation.
+type IncompleteTable struct {
+	Reason string
+	Advice string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *IncompleteTable) Message() string {
+	return "this table may differ from its source, because " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *IncompleteTable) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives incomplete_table.
+func (f *IncompleteTable) Code() Code {
+	return CodeIncompleteTable
+}
+
+// Class gives Validation.
+func (f *IncompleteTable) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *IncompleteTable) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *IncompleteTable) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *IncompleteTable) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *IncompleteTable) Is(target error) bool {
+	return target == CodeIncompleteTable || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *IncompleteTable) WithCause(cause error) *IncompleteTable {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *IncompleteTable) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *IncompleteTable) Locate(place Place) {
+	f.Place = place
+}
+
+// UnpausedSource reports: a warning: a left source of MATCH LATEST cannot be slowed down.
+//
+// Code unpaused_source, class Validation.
+type UnpausedSource struct {
+	Ingestor string
+	Join     string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnpausedSource) Message() string {
+	return "ingestor '" + f.Ingestor + "' also feeds the table of join '" + f.Join + "', so it is never paused, and this join may store its whole backlog"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnpausedSource) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unpaused_source.
+func (f *UnpausedSource) Code() Code {
+	return CodeUnpausedSource
+}
+
+// Class gives Validation.
+func (f *UnpausedSource) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *UnpausedSource) Hint() string {
+	return "read the source with a second ingestor, one for each side"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnpausedSource) Fields() []Field {
+	return []Field{
+		{"Ingestor", f.Ingestor},
+		{"Join", f.Join},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnpausedSource) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnpausedSource) Is(target error) bool {
+	return target == CodeUnpausedSource || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnpausedSource) WithCause(cause error) *UnpausedSource {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *UnpausedSource) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *UnpausedSource) Locate(place Place) {
+	f.Place = place
+}
+
 // NarrowSource reports: a warning: a source waits for each small commit or transaction before it
 // reads on.
 //

@@ -2282,6 +2282,80 @@ func (f *MisplacedGroups) Locate(place Place) {
 	f.Place = place
 }
 
+// InvalidJoin reports: a join has no key or a condition that its MATCH cannot take, reads one
+// relay on both sides, or lies on a cycle.
+//
+// Code invalid_join, class Validation.
+type InvalidJoin struct {
+	Reason string
+	Advice string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *InvalidJoin) Message() string {
+	return f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *InvalidJoin) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives invalid_join.
+func (f *InvalidJoin) Code() Code {
+	return CodeInvalidJoin
+}
+
+// Class gives Validation.
+func (f *InvalidJoin) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *InvalidJoin) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *InvalidJoin) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *InvalidJoin) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *InvalidJoin) Is(target error) bool {
+	return target == CodeInvalidJoin || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *InvalidJoin) WithCause(cause error) *InvalidJoin {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *InvalidJoin) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *InvalidJoin) Locate(place Place) {
+	f.Place = place
+}
+
 // UnboundedAggregate reports: a window with EMIT EACH calls an aggregate that cannot be kept up
 // to date without its rows.
 //

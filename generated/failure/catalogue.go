@@ -183,6 +183,9 @@ const (
 	CodeOptionalKey            Code = "optional_key"
 	CodeChangingResults        Code = "changing_results"
 	CodeFixedMonth             Code = "fixed_month"
+	CodeRacingState            Code = "racing_state"
+	CodeIncompleteTable        Code = "incomplete_table"
+	CodeUnpausedSource         Code = "unpaused_source"
 	CodeNarrowSource           Code = "narrow_source"
 	CodeLateCommit             Code = "late_commit"
 	CodeUnfitClient            Code = "unfit_client"
@@ -519,6 +522,7 @@ const (
 	CodeMissingAggregate           Code = "missing_aggregate"
 	CodeUngroupedField             Code = "ungrouped_field"
 	CodeMisplacedGroups            Code = "misplaced_groups"
+	CodeInvalidJoin                Code = "invalid_join"
 	CodeUnboundedAggregate         Code = "unbounded_aggregate"
 	CodeNestedAggregate            Code = "nested_aggregate"
 	CodeUninitializedRead          Code = "uninitialized_read"
@@ -2353,6 +2357,42 @@ func All() []Description {
 			Name:    "FixedMonth",
 			New: func() Failure {
 				return &FixedMonth{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeRacingState,
+			Hint:    "both sides have TIMESTAMP AT; write CREATE JOIN … WITH {Relay} ON … MATCH ASOF, or MATCH WITHIN for two streams",
+			Meaning: "A warning: a step reads materialized state although its rows and that state both carry their times.",
+			Message: "a row gets the state that relay '{Relay}' has when the row is processed, not that of its own time, so a backlog gives wrong results",
+			Name:    "RacingState",
+			New: func() Failure {
+				return &RacingState{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeIncompleteTable,
+			Hint:    "{Advice}",
+			Meaning: "A warning: the right side of MATCH LATEST or ASOF, or the input of LATEST BY, does not get every change in time.",
+			Message: "this table may differ from its source, because {Reason}",
+			Name:    "IncompleteTable",
+			New: func() Failure {
+				return &IncompleteTable{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeUnpausedSource,
+			Hint:    "read the source with a second ingestor, one for each side",
+			Meaning: "A warning: a left source of MATCH LATEST cannot be slowed down.",
+			Message: "ingestor '{Ingestor}' also feeds the table of join '{Join}', so it is never paused, and this join may store its whole backlog",
+			Name:    "UnpausedSource",
+			New: func() Failure {
+				return &UnpausedSource{}
 			},
 		},
 		{
@@ -5810,6 +5850,18 @@ func All() []Description {
 			Name:    "MisplacedGroups",
 			New: func() Failure {
 				return &MisplacedGroups{}
+			},
+		},
+		{
+			Area:    "validation",
+			Class:   ClassValidation,
+			Code:    CodeInvalidJoin,
+			Hint:    "{Advice}",
+			Meaning: "A join has no key or a condition that its MATCH cannot take, reads one relay on both sides, or lies on a cycle.",
+			Message: "{Reason}",
+			Name:    "InvalidJoin",
+			New: func() Failure {
+				return &InvalidJoin{}
 			},
 		},
 		{

@@ -586,6 +586,25 @@ func (v *NodeReading) Clone() *NodeReading {
 		c.Edges[i] = *v.Edges[i].Clone()
 	}
 	c.Activity = v.Activity.Clone()
+	c.Join = v.Join.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *JoinReading) Clone() *JoinReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	if v.LeftTime != nil {
+		copied := *v.LeftTime
+		c.LeftTime = &copied
+	}
+	if v.RightTime != nil {
+		copied := *v.RightTime
+		c.RightTime = &copied
+	}
+	c.WaitsFor = append(v.WaitsFor[:0:0], v.WaitsFor...)
 	return &c
 }
 
@@ -917,6 +936,7 @@ func (v *Activity) Clone() *Activity {
 	c.Holds = append(v.Holds[:0:0], v.Holds...)
 	c.Lacks = append(v.Lacks[:0:0], v.Lacks...)
 	c.Connection = v.Connection.Clone()
+	c.PausedBy = append(v.PausedBy[:0:0], v.PausedBy...)
 	return &c
 }
 

@@ -959,6 +959,12 @@ func (v *NodeReading) WireSize() canonical.Size {
 	if v.Late != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(6, 0))
 	}
+	if v.Skipped != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(7, 0))
+	}
+	if v.Join != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
 	return size
 }
 
@@ -1240,6 +1246,9 @@ func (v *Activity) WireSize() canonical.Size {
 	size := canonical.SizeOf(2, 6)
 	if v.Awaiting != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	if len(v.PausedBy) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 7))
 	}
 	return size
 }

@@ -396,7 +396,10 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.EdgeReading(), canonical.SizeOf(3, 2), message.EdgeReadingToWire, message.EdgeReadingFromWire, (*message.EdgeReading).Equal, (*message.EdgeReading).Clone))
 	})
 	t.Run("NodeReading", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.NodeReading(), canonical.SizeOf(6, 3), message.NodeReadingToWire, message.NodeReadingFromWire, (*message.NodeReading).Equal, (*message.NodeReading).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.NodeReading(), canonical.SizeOf(7, 4), message.NodeReadingToWire, message.NodeReadingFromWire, (*message.NodeReading).Equal, (*message.NodeReading).Clone))
+	})
+	t.Run("JoinReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.JoinReading(), canonical.SizeOf(10, 1), message.JoinReadingToWire, message.JoinReadingFromWire, (*message.JoinReading).Equal, (*message.JoinReading).Clone))
 	})
 	t.Run("Wait", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Wait(), canonical.SizeOf(1, 5), message.WaitToWire, message.WaitFromWire, (*message.Wait).Equal, (*message.Wait).Clone))
@@ -558,7 +561,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Activity", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Activity(), canonical.SizeOf(2, 6), message.ActivityToWire, message.ActivityFromWire, (*message.Activity).Equal, (*message.Activity).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Activity(), canonical.SizeOf(2, 7), message.ActivityToWire, message.ActivityFromWire, (*message.Activity).Equal, (*message.Activity).Clone))
 	})
 	t.Run("TimeReading", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.TimeReading(), canonical.SizeOf(3, 1), message.TimeReadingToWire, message.TimeReadingFromWire, (*message.TimeReading).Equal, (*message.TimeReading).Clone))

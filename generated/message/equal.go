@@ -584,7 +584,26 @@ func (a *NodeReading) Equal(b *NodeReading) bool {
 		equalMessageEdgeReadingLists(a.Edges, b.Edges) &&
 		a.Waiting == b.Waiting &&
 		a.Activity.Equal(b.Activity) &&
-		a.Late == b.Late
+		a.Late == b.Late &&
+		a.Skipped == b.Skipped &&
+		a.Join.Equal(b.Join)
+}
+
+// Equal compares all fields deeply.
+func (a *JoinReading) Equal(b *JoinReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Missing == b.Missing &&
+		a.Late == b.Late &&
+		a.Waiting == b.Waiting &&
+		a.Keys == b.Keys &&
+		a.BufferRows == b.BufferRows &&
+		a.BufferBytes == b.BufferBytes &&
+		a.Limit == b.Limit &&
+		(a.LeftTime == nil) == (b.LeftTime == nil) && (a.LeftTime == nil || *a.LeftTime == *b.LeftTime) &&
+		(a.RightTime == nil) == (b.RightTime == nil) && (a.RightTime == nil || *a.RightTime == *b.RightTime) &&
+		equalTextLists(a.WaitsFor, b.WaitsFor)
 }
 
 // Equal compares all fields deeply.
@@ -932,7 +951,8 @@ func (a *Activity) Equal(b *Activity) bool {
 		a.Unattended == b.Unattended &&
 		a.Stalled == b.Stalled &&
 		a.Subscribed == b.Subscribed &&
-		a.Awaiting == b.Awaiting
+		a.Awaiting == b.Awaiting &&
+		equalTextLists(a.PausedBy, b.PausedBy)
 }
 
 // Equal compares all fields deeply.

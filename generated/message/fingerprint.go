@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "2b259e90c9c2938b299cbbe8ffaff291259f838faa3b07b415bb0b764d766709"
+const Fingerprint = "dce09d487f43f348a045fe367b6550e4a43aed489750a9b0b372955c53b452dd"

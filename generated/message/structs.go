@@ -606,6 +606,34 @@ type NodeReading struct {
 	Activity *Activity
 	// Late: The late rows of the partitions of a window. 0 for a window without partitions.
 	Late uint64
+	// Skipped: The rows that REQUIRED SKIP has dropped since its start.
+	Skipped uint64
+	// Join: Of a join that runs on the node.
+	Join *JoinReading
+}
+
+// JoinReading: How the partitions of a join stand on a cluster node.
+type JoinReading struct {
+	// Missing: Left rows without a partner.
+	Missing uint64
+	// Late: Late rows of both sides.
+	Late uint64
+	// Waiting: Stored left rows.
+	Waiting uint64
+	// Keys: Those of its table.
+	Keys uint64
+	// BufferRows: What is stored beside the newest row of each key of a table.
+	BufferRows uint64
+	// BufferBytes: Likewise.
+	BufferBytes uint64
+	// Limit: The bytes above which it pauses sources; 0 for none.
+	Limit uint64
+	// LeftTime: The earliest one of a partition that has one.
+	LeftTime *int64
+	// RightTime: Likewise.
+	RightTime *int64
+	// WaitsFor: The ingestors that the stored left rows wait for.
+	WaitsFor []string
 }
 
 // Wait: A batch that waits for its admission on another node, or for room on this one.
@@ -984,6 +1012,8 @@ type Activity struct {
 	// Awaiting: Of an ingestor: the percentage of the recent time in which its source has only waited
 	// for acknowledgements.
 	Awaiting uint8
+	// PausedBy: The joins that pause an ingestor.
+	PausedBy []string
 }
 
 // TimeReading: The time of a task in one occupation.

@@ -52,6 +52,12 @@ func (v *NodeReading) Unreleased() string {
 			return name
 		}
 	}
+	if v.Skipped != 0 {
+		return "NodeReading.Skipped"
+	}
+	if v.Join != nil {
+		return "NodeReading.Join"
+	}
 	return ""
 }
 
@@ -71,6 +77,9 @@ func (v *Readings) Unreleased() string {
 func (v *Activity) Unreleased() string {
 	if v.Awaiting != 0 {
 		return "Activity.Awaiting"
+	}
+	if len(v.PausedBy) > 0 {
+		return "Activity.PausedBy"
 	}
 	return ""
 }

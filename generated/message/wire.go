@@ -1067,6 +1067,11 @@ func NodeReadingToWire(e *canonical.Encoder, v *NodeReading) {
 		e.Leave()
 	}
 	e.Uint64(40, v.Late)
+	e.Uint64(48, v.Skipped)
+	if v.Join != nil && e.Enter("join", 3, canonical.SizeOf(10, 1)) {
+		JoinReadingToWire(e, v.Join)
+		e.Leave()
+	}
 }
 
 // NodeReadingFromWire reads the wire form of the record.
@@ -1090,6 +1095,50 @@ func NodeReadingFromWire(d *canonical.Decoder, v *NodeReading) {
 		d.Leave()
 	}
 	v.Late = d.Uint64(40)
+	v.Skipped = d.Uint64(48)
+	if d.Has(3) && d.Enter("join", 3) {
+		v.Join = new(JoinReading)
+		JoinReadingFromWire(d, v.Join)
+		d.Leave()
+	}
+}
+
+// JoinReadingToWire fills the wire form of the record.
+func JoinReadingToWire(e *canonical.Encoder, v *JoinReading) {
+	e.Uint64(0, v.Missing)
+	e.Uint64(8, v.Late)
+	e.Uint64(16, v.Waiting)
+	e.Uint64(24, v.Keys)
+	e.Uint64(32, v.BufferRows)
+	e.Uint64(40, v.BufferBytes)
+	e.Uint64(48, v.Limit)
+	if v.LeftTime != nil {
+		e.Bool(448, true)
+		e.Int64(64, *v.LeftTime)
+	}
+	if v.RightTime != nil {
+		e.Bool(449, true)
+		e.Int64(72, *v.RightTime)
+	}
+	e.TextList("waits_for", 0, v.WaitsFor)
+}
+
+// JoinReadingFromWire reads the wire form of the record.
+func JoinReadingFromWire(d *canonical.Decoder, v *JoinReading) {
+	v.Missing = d.Uint64(0)
+	v.Late = d.Uint64(8)
+	v.Waiting = d.Uint64(16)
+	v.Keys = d.Uint64(24)
+	v.BufferRows = d.Uint64(32)
+	v.BufferBytes = d.Uint64(40)
+	v.Limit = d.Uint64(48)
+	if d.Bool(448) {
+		v.LeftTime = new(d.Int64(64))
+	}
+	if d.Bool(449) {
+		v.RightTime = new(d.Int64(72))
+	}
+	v.WaitsFor = d.TextList("waits_for", 0)
 }
 
 // WaitToWire fills the wire form of the record.
@@ -1757,6 +1806,7 @@ func ActivityToWire(e *canonical.Encoder, v *Activity) {
 	e.Text("stalled", 5, v.Stalled)
 	e.Uint64(8, v.Subscribed)
 	e.Uint8(1, v.Awaiting)
+	e.TextList("paused_by", 6, v.PausedBy)
 }
 
 // ActivityFromWire reads the wire form of the record.
@@ -1784,6 +1834,7 @@ func ActivityFromWire(d *canonical.Decoder, v *Activity) {
 	v.Stalled = d.Text("stalled", 5)
 	v.Subscribed = d.Uint64(8)
 	v.Awaiting = d.Uint8(1)
+	v.PausedBy = d.TextList("paused_by", 6)
 }
 
 // TimeReadingToWire fills the wire form of the record.

@@ -1031,6 +1031,17 @@ func (v *WindowEmit) Clone() *WindowEmit {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *WindowLatest) Clone() *WindowLatest {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Keys = append(v.Keys[:0:0], v.Keys...)
+	c.Delete = CloneExpression(v.Delete)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *RankingKey) Clone() *RankingKey {
 	if v == nil {
 		return nil
@@ -1096,6 +1107,7 @@ func (v *WindowProcessor) Clone() *WindowProcessor {
 	c.Session = v.Session.Clone()
 	c.Calendar = v.Calendar.Clone()
 	c.Emit = v.Emit.Clone()
+	c.Latest = v.Latest.Clone()
 	return &c
 }
 
@@ -1145,6 +1157,89 @@ func (v *Correlator) Clone() *Correlator {
 	for i := range c.States {
 		c.States[i] = *v.States[i].Clone()
 	}
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
+	for i := range c.Routes {
+		c.Routes[i] = *v.Routes[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *JoinSide) Clone() *JoinSide {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
+	for i := range c.Inputs {
+		c.Inputs[i] = *v.Inputs[i].Clone()
+	}
+	c.Collect = v.Collect.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *JoinTiming) Clone() *JoinTiming {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *JoinTable) Clone() *JoinTable {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Delete = CloneExpression(v.Delete)
+	c.TTL = v.TTL.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *MatchLatest) Clone() *MatchLatest {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Table = *v.Table.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *MatchAsof) Clone() *MatchAsof {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Table = *v.Table.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *MatchWithin) Clone() *MatchWithin {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Before = v.Before.Clone()
+	c.After = v.After.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Join) Clone() *Join {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Left = *v.Left.Clone()
+	c.Right = *v.Right.Clone()
+	c.Condition = CloneExpression(v.Condition)
+	c.Match = CloneJoinMatch(v.Match)
+	c.Missing = CloneTimeoutAction(v.Missing)
 	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
@@ -2179,6 +2274,8 @@ func CloneModel(value Model) Model {
 		return v.Clone()
 	case *Placement:
 		return v.Clone()
+	case *Join:
+		return v.Clone()
 	}
 	return nil
 }
@@ -2189,6 +2286,19 @@ func CloneTimeoutAction(value TimeoutAction) TimeoutAction {
 	case *TimeoutDrop:
 		return v.Clone()
 	case *TimeoutSend:
+		return v.Clone()
+	}
+	return nil
+}
+
+// CloneJoinMatch copies a value of the union deeply; nil gives nil.
+func CloneJoinMatch(value JoinMatch) JoinMatch {
+	switch v := value.(type) {
+	case *MatchLatest:
+		return v.Clone()
+	case *MatchAsof:
+		return v.Clone()
+	case *MatchWithin:
 		return v.Clone()
 	}
 	return nil

@@ -249,6 +249,9 @@ func (v *WindowProcessor) WireSize() canonical.Size {
 	if v.Emit != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 14))
 	}
+	if v.Latest != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 15))
+	}
 	return size
 }
 

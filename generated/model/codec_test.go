@@ -311,6 +311,9 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("WindowEmit", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowEmit(), canonical.SizeOf(0, 2), model.WindowEmitToWire, model.WindowEmitFromWire, (*model.WindowEmit).Equal, (*model.WindowEmit).Clone))
 	})
+	t.Run("WindowLatest", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowLatest(), canonical.SizeOf(0, 2), model.WindowLatestToWire, model.WindowLatestFromWire, (*model.WindowLatest).Equal, (*model.WindowLatest).Clone))
+	})
 	t.Run("RankingKey", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RankingKey(), canonical.SizeOf(1, 1), model.RankingKeyToWire, model.RankingKeyFromWire, (*model.RankingKey).Equal, (*model.RankingKey).Clone))
 	})
@@ -321,7 +324,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowRoute(), canonical.SizeOf(0, 5), model.WindowRouteToWire, model.WindowRouteFromWire, (*model.WindowRoute).Equal, (*model.WindowRoute).Clone))
 	})
 	t.Run("WindowProcessor", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowProcessor(), canonical.SizeOf(1, 14), model.WindowProcessorToWire, model.WindowProcessorFromWire, (*model.WindowProcessor).Equal, (*model.WindowProcessor).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowProcessor(), canonical.SizeOf(1, 15), model.WindowProcessorToWire, model.WindowProcessorFromWire, (*model.WindowProcessor).Equal, (*model.WindowProcessor).Clone))
 	})
 	t.Run("TimeoutDrop", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TimeoutDrop(), canonical.SizeOf(0, 0), model.TimeoutDropToWire, model.TimeoutDropFromWire, (*model.TimeoutDrop).Equal, (*model.TimeoutDrop).Clone))
@@ -334,6 +337,27 @@ func TestRoundTrip(t *testing.T) {
 	})
 	t.Run("Correlator", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Correlator(), canonical.SizeOf(1, 8), model.CorrelatorToWire, model.CorrelatorFromWire, (*model.Correlator).Equal, (*model.Correlator).Clone))
+	})
+	t.Run("JoinSide", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.JoinSide(), canonical.SizeOf(0, 2), model.JoinSideToWire, model.JoinSideFromWire, (*model.JoinSide).Equal, (*model.JoinSide).Clone))
+	})
+	t.Run("JoinTiming", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.JoinTiming(), canonical.SizeOf(0, 2), model.JoinTimingToWire, model.JoinTimingFromWire, (*model.JoinTiming).Equal, (*model.JoinTiming).Clone))
+	})
+	t.Run("JoinTable", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.JoinTable(), canonical.SizeOf(0, 2), model.JoinTableToWire, model.JoinTableFromWire, (*model.JoinTable).Equal, (*model.JoinTable).Clone))
+	})
+	t.Run("MatchLatest", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.MatchLatest(), canonical.SizeOf(0, 2), model.MatchLatestToWire, model.MatchLatestFromWire, (*model.MatchLatest).Equal, (*model.MatchLatest).Clone))
+	})
+	t.Run("MatchAsof", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.MatchAsof(), canonical.SizeOf(0, 2), model.MatchAsofToWire, model.MatchAsofFromWire, (*model.MatchAsof).Equal, (*model.MatchAsof).Clone))
+	})
+	t.Run("MatchWithin", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.MatchWithin(), canonical.SizeOf(0, 3), model.MatchWithinToWire, model.MatchWithinFromWire, (*model.MatchWithin).Equal, (*model.MatchWithin).Clone))
+	})
+	t.Run("Join", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Join(), canonical.SizeOf(1, 8), model.JoinToWire, model.JoinFromWire, (*model.Join).Equal, (*model.Join).Clone))
 	})
 	t.Run("TensorDimension", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TensorDimension(), canonical.SizeOf(1, 0), model.TensorDimensionToWire, model.TensorDimensionFromWire, (*model.TensorDimension).Equal, (*model.TensorDimension).Clone))
@@ -607,6 +631,9 @@ func TestRoundTrip(t *testing.T) {
 	})
 	t.Run("TimeoutAction", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.TimeoutAction(), model.TimeoutActionToWire, model.TimeoutActionFromWire, model.EqualTimeoutAction, model.CloneTimeoutAction))
+	})
+	t.Run("JoinMatch", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.JoinMatch(), model.JoinMatchToWire, model.JoinMatchFromWire, model.EqualJoinMatch, model.CloneJoinMatch))
 	})
 	t.Run("SinkMode", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.SinkMode(), model.SinkModeToWire, model.SinkModeFromWire, model.EqualSinkMode, model.CloneSinkMode))

@@ -109,6 +109,10 @@ func Diff(base, candidate Model) []Change {
 		if b, same := candidate.(*Placement); same {
 			return a.diff(b, "", nil)
 		}
+	case *Join:
+		if b, same := candidate.(*Join); same {
+			return a.diff(b, "", nil)
+		}
 	}
 	return []Change{{
 		Aspect: "kind",
@@ -1050,6 +1054,13 @@ func (a *WindowProcessor) diff(b *WindowProcessor, path string, changes []Change
 			Path:   path + "emit",
 		})
 	}
+	if !a.Latest.Equal(b.Latest) {
+		changes = append(changes, Change{
+			Aspect: "window model",
+			Level:  LevelEntityPause,
+			Path:   path + "latest",
+		})
+	}
 	return changes
 }
 
@@ -1125,6 +1136,80 @@ func (a *Correlator) diff(b *Correlator, path string, changes []Change) []Change
 			Aspect: "materialized dependencies",
 			Level:  LevelEntityPause,
 			Path:   path + "states",
+		})
+	}
+	if len(a.Routes) != len(b.Routes) {
+		changes = append(changes, Change{
+			Aspect: "routes",
+			Level:  LevelEntityPause,
+			Path:   path + "routes",
+		})
+	} else {
+		for i := range a.Routes {
+			changes = a.Routes[i].diff(&b.Routes[i], path+"routes["+strconv.Itoa(i)+"].", changes)
+		}
+	}
+	return changes
+}
+
+func (a *JoinSide) diff(b *JoinSide, path string, changes []Change) []Change {
+	if len(a.Inputs) != len(b.Inputs) {
+		changes = append(changes, Change{
+			Aspect: "inputs",
+			Level:  LevelEntityPause,
+			Path:   path + "inputs",
+		})
+	} else {
+		for i := range a.Inputs {
+			changes = a.Inputs[i].diff(&b.Inputs[i], path+"inputs["+strconv.Itoa(i)+"].", changes)
+		}
+	}
+	if !a.Collect.Equal(b.Collect) {
+		changes = append(changes, Change{
+			Aspect: "collection",
+			Level:  LevelDynamic,
+			Path:   path + "collect",
+		})
+	}
+	return changes
+}
+
+func (a *Join) diff(b *Join, path string, changes []Change) []Change {
+	if a.Detached != b.Detached {
+		changes = append(changes, Change{
+			Aspect: "attachment",
+			Level:  LevelEntityPause,
+			Path:   path + "detached",
+		})
+	}
+	changes = a.Left.diff(&b.Left, path+"left.", changes)
+	changes = a.Right.diff(&b.Right, path+"right.", changes)
+	if !EqualExpression(a.Condition, b.Condition) {
+		changes = append(changes, Change{
+			Aspect: "structure",
+			Level:  LevelEntityPause,
+			Path:   path + "condition",
+		})
+	}
+	if !EqualJoinMatch(a.Match, b.Match) {
+		changes = append(changes, Change{
+			Aspect: "structure",
+			Level:  LevelEntityPause,
+			Path:   path + "match",
+		})
+	}
+	if !EqualTimeoutAction(a.Missing, b.Missing) {
+		changes = append(changes, Change{
+			Aspect: "missing rows",
+			Level:  LevelEntityPause,
+			Path:   path + "missing",
+		})
+	}
+	if !a.Branching.Equal(&b.Branching) {
+		changes = append(changes, Change{
+			Aspect: "branching",
+			Level:  LevelEntityPause,
+			Path:   path + "branching",
 		})
 	}
 	if len(a.Routes) != len(b.Routes) {

@@ -192,7 +192,7 @@ const (
 	ScopeBranch
 	// The left row of a correlation.
 	ScopeLeft
-	// The right row of a correlation.
+	// The right row of a correlation or a join.
 	ScopeRight
 	// Source metadata such as a Kafka offset.
 	ScopeMetadata
@@ -487,10 +487,12 @@ const (
 	KindEmitter
 	// A rule about where nodes run.
 	KindPlacement
+	// Enrichment of the rows of one side with those of another.
+	KindJoin
 )
 
 // kindTotal is the number of values of Kind.
-const kindTotal = 26
+const kindTotal = 27
 
 var kindNames = [kindTotal]string{
 	"RESOURCE",
@@ -519,6 +521,7 @@ var kindNames = [kindTotal]string{
 	"WASM_PROCESSOR",
 	"EMITTER",
 	"PLACEMENT",
+	"JOIN",
 }
 var kindTexts = [kindTotal]string{
 	"resource",
@@ -547,6 +550,7 @@ var kindTexts = [kindTotal]string{
 	"wasm processor",
 	"emitter",
 	"placement",
+	"join",
 }
 
 // Valid tells whether v is a declared value.
@@ -593,6 +597,7 @@ var kindIsNode = [kindTotal]bool{
 	KindInferencer:      true,
 	KindWasmProcessor:   true,
 	KindEmitter:         true,
+	KindJoin:            true,
 }
 
 // IsNode reports whether models of the kind are scheduled and execute. The others only configure
@@ -607,6 +612,7 @@ var kindIsStateful = [kindTotal]bool{
 	KindWindowProcessor: true,
 	KindCorrelator:      true,
 	KindWasmProcessor:   true,
+	KindJoin:            true,
 }
 
 // IsStateful reports whether nodes of the kind keep state that replicas copy.

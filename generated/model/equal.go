@@ -898,6 +898,15 @@ func (a *WindowEmit) Equal(b *WindowEmit) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *WindowLatest) Equal(b *WindowLatest) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return equalTextLists(a.Keys, b.Keys) &&
+		EqualExpression(a.Delete, b.Delete)
+}
+
+// Equal compares all fields deeply.
 func (a *RankingKey) Equal(b *RankingKey) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -948,7 +957,8 @@ func (a *WindowProcessor) Equal(b *WindowProcessor) bool {
 		a.All == b.All &&
 		a.Session.Equal(b.Session) &&
 		a.Calendar.Equal(b.Calendar) &&
-		a.Emit.Equal(b.Emit)
+		a.Emit.Equal(b.Emit) &&
+		a.Latest.Equal(b.Latest)
 }
 
 // Equal compares all fields deeply.
@@ -992,6 +1002,77 @@ func (a *Correlator) Equal(b *Correlator) bool {
 		a.Branching.Equal(&b.Branching) &&
 		equalModelStateDependencyLists(a.States, b.States) &&
 		equalModelSetRouteLists(a.Routes, b.Routes)
+}
+
+// Equal compares all fields deeply.
+func (a *JoinSide) Equal(b *JoinSide) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return equalModelInputLists(a.Inputs, b.Inputs) &&
+		a.Collect.Equal(b.Collect)
+}
+
+// Equal compares all fields deeply.
+func (a *JoinTiming) Equal(b *JoinTiming) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Lateness.Equal(&b.Lateness) &&
+		a.Idle.Equal(&b.Idle)
+}
+
+// Equal compares all fields deeply.
+func (a *JoinTable) Equal(b *JoinTable) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return EqualExpression(a.Delete, b.Delete) &&
+		a.TTL.Equal(b.TTL)
+}
+
+// Equal compares all fields deeply.
+func (a *MatchLatest) Equal(b *MatchLatest) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.MaxLag.Equal(&b.MaxLag) &&
+		a.Table.Equal(&b.Table)
+}
+
+// Equal compares all fields deeply.
+func (a *MatchAsof) Equal(b *MatchAsof) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Timing.Equal(&b.Timing) &&
+		a.Table.Equal(&b.Table)
+}
+
+// Equal compares all fields deeply.
+func (a *MatchWithin) Equal(b *MatchWithin) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Before.Equal(b.Before) &&
+		a.After.Equal(b.After) &&
+		a.Timing.Equal(&b.Timing)
+}
+
+// Equal compares all fields deeply.
+func (a *Join) Equal(b *Join) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.Detached == b.Detached &&
+		a.Left.Equal(&b.Left) &&
+		a.Right.Equal(&b.Right) &&
+		EqualExpression(a.Condition, b.Condition) &&
+		EqualJoinMatch(a.Match, b.Match) &&
+		EqualTimeoutAction(a.Missing, b.Missing) &&
+		a.Branching.Equal(&b.Branching) &&
+		equalModelRouteLists(a.Routes, b.Routes)
 }
 
 // Equal compares all fields deeply.
@@ -2022,6 +2103,9 @@ func EqualModel(a, b Model) bool {
 	case *Placement:
 		y, same := b.(*Placement)
 		return same && x.Equal(y)
+	case *Join:
+		y, same := b.(*Join)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -2034,6 +2118,22 @@ func EqualTimeoutAction(a, b TimeoutAction) bool {
 		return same && x.Equal(y)
 	case *TimeoutSend:
 		y, same := b.(*TimeoutSend)
+		return same && x.Equal(y)
+	}
+	return a == nil && b == nil
+}
+
+// EqualJoinMatch compares two values of the union deeply; nil equals nil alone.
+func EqualJoinMatch(a, b JoinMatch) bool {
+	switch x := a.(type) {
+	case *MatchLatest:
+		y, same := b.(*MatchLatest)
+		return same && x.Equal(y)
+	case *MatchAsof:
+		y, same := b.(*MatchAsof)
+		return same && x.Equal(y)
+	case *MatchWithin:
+		y, same := b.(*MatchWithin)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

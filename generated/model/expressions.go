@@ -265,6 +265,12 @@ func (v *Reorderer) expressions(path string, visit func(path string, e Expressio
 	}
 }
 
+func (v *WindowLatest) expressions(path string, visit func(path string, e Expression)) {
+	if v.Delete != nil {
+		visit(path+"delete", v.Delete)
+	}
+}
+
 func (v *RankingKey) expressions(path string, visit func(path string, e Expression)) {
 	if v.Value != nil {
 		visit(path+"value", v.Value)
@@ -303,6 +309,9 @@ func (v *WindowProcessor) expressions(path string, visit func(path string, e Exp
 	for i := range v.Routes {
 		v.Routes[i].expressions(path+"routes["+strconv.Itoa(i)+"].", visit)
 	}
+	if v.Latest != nil {
+		v.Latest.expressions(path+"latest.", visit)
+	}
 }
 
 func (v *CorrelatorSide) expressions(path string, visit func(path string, e Expression)) {
@@ -320,6 +329,38 @@ func (v *Correlator) expressions(path string, visit func(path string, e Expressi
 	for i := range v.States {
 		v.States[i].expressions(path+"states["+strconv.Itoa(i)+"].", visit)
 	}
+	for i := range v.Routes {
+		v.Routes[i].expressions(path+"routes["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+func (v *JoinSide) expressions(path string, visit func(path string, e Expression)) {
+	for i := range v.Inputs {
+		v.Inputs[i].expressions(path+"inputs["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+func (v *JoinTable) expressions(path string, visit func(path string, e Expression)) {
+	if v.Delete != nil {
+		visit(path+"delete", v.Delete)
+	}
+}
+
+func (v *MatchLatest) expressions(path string, visit func(path string, e Expression)) {
+	v.Table.expressions(path+"table.", visit)
+}
+
+func (v *MatchAsof) expressions(path string, visit func(path string, e Expression)) {
+	v.Table.expressions(path+"table.", visit)
+}
+
+func (v *Join) expressions(path string, visit func(path string, e Expression)) {
+	v.Left.expressions(path+"left.", visit)
+	v.Right.expressions(path+"right.", visit)
+	if v.Condition != nil {
+		visit(path+"condition", v.Condition)
+	}
+	expressionsJoinMatch(v.Match, path+"match.", visit)
 	for i := range v.Routes {
 		v.Routes[i].expressions(path+"routes["+strconv.Itoa(i)+"].", visit)
 	}
@@ -600,6 +641,17 @@ func expressionsModel(value Model, path string, visit func(path string, e Expres
 	case *WASMProcessor:
 		v.expressions(path, visit)
 	case *Emitter:
+		v.expressions(path, visit)
+	case *Join:
+		v.expressions(path, visit)
+	}
+}
+
+func expressionsJoinMatch(value JoinMatch, path string, visit func(path string, e Expression)) {
+	switch v := value.(type) {
+	case *MatchLatest:
+		v.expressions(path, visit)
+	case *MatchAsof:
 		v.expressions(path, visit)
 	}
 }

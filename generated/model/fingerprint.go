@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "21ba286c8924566154030d10cee9af1bca395bf0cf1e0722ed186908dc6e9f04"
+const Fingerprint = "b1fd4f24cb60ca0e352dbcdef2286f6f422390fd2a7b0f7176d46bfd541606a8"

@@ -408,6 +408,10 @@ func (v *Reorderer) references(path string, visit func(Reference)) {
 	}
 }
 
+func (v *WindowLatest) references(path string, visit func(Reference)) {
+	referencesExpression(v.Delete, path+"delete.", visit)
+}
+
 func (v *RankingKey) references(path string, visit func(Reference)) {
 	referencesExpression(v.Value, path+"value.", visit)
 }
@@ -449,6 +453,9 @@ func (v *WindowProcessor) references(path string, visit func(Reference)) {
 	for i := range v.Routes {
 		v.Routes[i].references(path+"routes["+strconv.Itoa(i)+"].", visit)
 	}
+	if v.Latest != nil {
+		v.Latest.references(path+"latest.", visit)
+	}
 }
 
 func (v *TimeoutSend) references(path string, visit func(Reference)) {
@@ -477,6 +484,36 @@ func (v *Correlator) references(path string, visit func(Reference)) {
 	for i := range v.States {
 		v.States[i].references(path+"states["+strconv.Itoa(i)+"].", visit)
 	}
+	for i := range v.Routes {
+		v.Routes[i].references(path+"routes["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+func (v *JoinSide) references(path string, visit func(Reference)) {
+	for i := range v.Inputs {
+		v.Inputs[i].references(path+"inputs["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+func (v *JoinTable) references(path string, visit func(Reference)) {
+	referencesExpression(v.Delete, path+"delete.", visit)
+}
+
+func (v *MatchLatest) references(path string, visit func(Reference)) {
+	v.Table.references(path+"table.", visit)
+}
+
+func (v *MatchAsof) references(path string, visit func(Reference)) {
+	v.Table.references(path+"table.", visit)
+}
+
+func (v *Join) references(path string, visit func(Reference)) {
+	v.Left.references(path+"left.", visit)
+	v.Right.references(path+"right.", visit)
+	referencesExpression(v.Condition, path+"condition.", visit)
+	referencesJoinMatch(v.Match, path+"match.", visit)
+	referencesTimeoutAction(v.Missing, path+"missing.", visit)
+	v.Branching.references(path+"branching.", visit)
 	for i := range v.Routes {
 		v.Routes[i].references(path+"routes["+strconv.Itoa(i)+"].", visit)
 	}
@@ -1201,12 +1238,23 @@ func referencesModel(value Model, path string, visit func(Reference)) {
 		v.references(path, visit)
 	case *Emitter:
 		v.references(path, visit)
+	case *Join:
+		v.references(path, visit)
 	}
 }
 
 func referencesTimeoutAction(value TimeoutAction, path string, visit func(Reference)) {
 	switch v := value.(type) {
 	case *TimeoutSend:
+		v.references(path, visit)
+	}
+}
+
+func referencesJoinMatch(value JoinMatch, path string, visit func(Reference)) {
+	switch v := value.(type) {
+	case *MatchLatest:
+		v.references(path, visit)
+	case *MatchAsof:
 		v.references(path, visit)
 	}
 }

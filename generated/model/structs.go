@@ -963,7 +963,7 @@ type SendError struct {
 	Set []Assignment
 }
 
-// Route: One TO of a junction, deduplicator, reorderer or inferencer.
+// Route: One TO of a junction, deduplicator, reorderer, join or inferencer.
 type Route struct {
 	// Relay: The target relay.
 	Relay string
@@ -1181,8 +1181,17 @@ type WindowCalendar struct {
 type WindowEmit struct {
 	// Each: The longest time from a change of a group to its row.
 	Each Duration
-	// TTL: WIDTH ALL forgets a group that has had no row for so long; never when absent.
+	// TTL: WIDTH ALL forgets a group that has had no row for so long, or with LATEST BY a key; never
+	// when absent.
 	TTL *Duration
+}
+
+// WindowLatest: LATEST BY: the window keeps the newest row of each key, and aggregates those.
+type WindowLatest struct {
+	// Keys: Fields of the input.
+	Keys []string
+	// Delete: DELETE WHEN: a row for which it is true removes its key.
+	Delete Expression
 }
 
 // RankingKey: One item of ORDER BY; nulls come last in both directions.
@@ -1255,6 +1264,8 @@ type WindowProcessor struct {
 	Calendar *WindowCalendar
 	// Emit: Absent for a window that emits only when it closes.
 	Emit *WindowEmit
+	// Latest: Absent for a window in which every row counts.
+	Latest *WindowLatest
 }
 
 // ModelKind gives the kind of this Model.
@@ -1332,6 +1343,96 @@ func (m *Correlator) ModelName() string {
 func (m *Correlator) ModelKey() Key {
 	return Key{
 		Kind: KindCorrelator,
+		Name: m.Name,
+	}
+}
+
+// JoinSide: FROM or WITH of a join.
+type JoinSide struct {
+	// Inputs: At least one.
+	Inputs []Input
+	// Collect: Input collection.
+	Collect *Collect
+}
+
+// JoinTiming: How a join follows the event time of its sides.
+type JoinTiming struct {
+	// Lateness: How far the time of a side must have passed a row.
+	Lateness Duration
+	// Idle: After so long without a record the time of a source moves on by itself.
+	Idle Duration
+}
+
+// JoinTable: How the keys of a right side disappear.
+type JoinTable struct {
+	// Delete: DELETE WHEN: a right row for which it is true removes its key.
+	Delete Expression
+	// TTL: A left row matches no version that is so much older; any when absent.
+	TTL *Duration
+}
+
+// MatchLatest: The partner is the current row of the key.
+type MatchLatest struct {
+	// MaxLag: How far the table may be behind the arrival of a left row.
+	MaxLag Duration
+	// Table: The right side.
+	Table JoinTable
+}
+
+// MatchAsof: The partner is the last row of the key that is not dated after the left row.
+type MatchAsof struct {
+	// Timing: The times of the sides.
+	Timing JoinTiming
+	// Table: The right side.
+	Table JoinTable
+}
+
+// MatchWithin: The partners are all rows of the key in a span around the time of the left row.
+type MatchWithin struct {
+	// Before: How much earlier a partner may be; 0 when absent.
+	Before *Duration
+	// After: How much later it may be; 0 when absent.
+	After *Duration
+	// Timing: The times of the sides.
+	Timing JoinTiming
+}
+
+// Join: Gives each row of the left side its partners of the right side.
+type Join struct {
+	// Name: Name in the domain.
+	Name string
+	// Detached: DETACHED instead of ATTACHED.
+	Detached bool
+	// Left: FROM.
+	Left JoinSide
+	// Right: WITH.
+	Right JoinSide
+	// Condition: ON: its equalities between the sides are the key.
+	Condition Expression
+	// Match: Which rows of the key are partners.
+	Match JoinMatch
+	// Missing: ON MISSING; absent for NULL, which gives the routes a partner of nulls.
+	Missing TimeoutAction
+	// Branching: Branch of all inputs and outputs.
+	Branching Branching
+	// Routes: At least one.
+	Routes []Route
+}
+
+// ModelKind gives the kind of this Model.
+func (m *Join) ModelKind() Kind {
+	return KindJoin
+}
+
+// ModelName gives the folded name of this Model.
+func (m *Join) ModelName() string {
+	return m.Name
+}
+
+// ModelKey gives the identity of this Model inside its domain.
+func (m *Join) ModelKey() Key {
+	return Key{
+		Kind: KindJoin,
 		Name: m.Name,
 	}
 }

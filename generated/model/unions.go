@@ -325,6 +325,7 @@ func (*Inferencer) isModel()        {}
 func (*WASMProcessor) isModel()     {}
 func (*Emitter) isModel()           {}
 func (*Placement) isModel()         {}
+func (*Join) isModel()              {}
 
 // ModelVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -354,6 +355,7 @@ type ModelVisitor[R any] interface {
 	VisitWASMProcessor(*WASMProcessor) R
 	VisitEmitter(*Emitter) R
 	VisitPlacement(*Placement) R
+	VisitJoin(*Join) R
 }
 
 // VisitModel calls the method of the value's variant; value must not be nil.
@@ -409,6 +411,8 @@ func VisitModel[R any](value Model, visitor ModelVisitor[R]) R {
 		return visitor.VisitEmitter(v)
 	case *Placement:
 		return visitor.VisitPlacement(v)
+	case *Join:
+		return visitor.VisitJoin(v)
 	}
 	panic("model: nil Model")
 }
@@ -439,6 +443,38 @@ func VisitTimeoutAction[R any](value TimeoutAction, visitor TimeoutActionVisitor
 		return visitor.VisitTimeoutSend(v)
 	}
 	panic("model: nil TimeoutAction")
+}
+
+// JoinMatch: MATCH of a join.
+//
+// It is sealed; its variants are pointers to the structs listed in its visitor.
+type JoinMatch interface {
+	isJoinMatch()
+}
+
+func (*MatchLatest) isJoinMatch() {}
+func (*MatchAsof) isJoinMatch()   {}
+func (*MatchWithin) isJoinMatch() {}
+
+// JoinMatchVisitor has one method per variant, so that a new variant fails to compile until every
+// visitor deals with it.
+type JoinMatchVisitor[R any] interface {
+	VisitMatchLatest(*MatchLatest) R
+	VisitMatchAsof(*MatchAsof) R
+	VisitMatchWithin(*MatchWithin) R
+}
+
+// VisitJoinMatch calls the method of the value's variant; value must not be nil.
+func VisitJoinMatch[R any](value JoinMatch, visitor JoinMatchVisitor[R]) R {
+	switch v := value.(type) {
+	case *MatchLatest:
+		return visitor.VisitMatchLatest(v)
+	case *MatchAsof:
+		return visitor.VisitMatchAsof(v)
+	case *MatchWithin:
+		return visitor.VisitMatchWithin(v)
+	}
+	panic("model: nil JoinMatch")
 }
 
 // SinkMode: How a sink publishes.

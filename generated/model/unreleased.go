@@ -4,9 +4,36 @@ package model
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v Kind) Unreleased() string {
+	if v >= 26 {
+		return "Kind." + v.String()
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v TensorElement) Unreleased() string {
 	if v >= 3 {
 		return "TensorElement." + v.String()
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Reference) Unreleased() string {
+	if name := v.Kind.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Key) Unreleased() string {
+	if name := v.Kind.Unreleased(); name != "" {
+		return name
 	}
 	return ""
 }
@@ -19,6 +46,9 @@ func (v *WindowProcessor) Unreleased() string {
 	}
 	if v.Emit != nil {
 		return "WindowProcessor.Emit"
+	}
+	if v.Latest != nil {
+		return "WindowProcessor.Latest"
 	}
 	return ""
 }
@@ -103,6 +133,8 @@ func UnreleasedModel(v Model) string {
 		return v.Unreleased()
 	case *Inferencer:
 		return v.Unreleased()
+	case *Join:
+		return "Join"
 	}
 	return ""
 }

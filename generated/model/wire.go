@@ -25,7 +25,7 @@ func ChangeFromWire(d *canonical.Decoder, v *Change) {
 
 // ReferenceToWire fills the wire form of the record.
 func ReferenceToWire(e *canonical.Encoder, v *Reference) {
-	e.Enum("kind", 0, uint8(v.Kind), 26)
+	e.Enum("kind", 0, uint8(v.Kind), 27)
 	e.Text("name", 0, v.Name)
 	e.Text("role", 1, v.Role)
 	e.Text("path", 2, v.Path)
@@ -33,7 +33,7 @@ func ReferenceToWire(e *canonical.Encoder, v *Reference) {
 
 // ReferenceFromWire reads the wire form of the record.
 func ReferenceFromWire(d *canonical.Decoder, v *Reference) {
-	v.Kind = Kind(d.Enum("kind", 0, 26))
+	v.Kind = Kind(d.Enum("kind", 0, 27))
 	v.Name = d.Text("name", 0)
 	v.Role = d.Text("role", 1)
 	v.Path = d.Text("path", 2)
@@ -1629,13 +1629,13 @@ func RetryFromWire(d *canonical.Decoder, v *Retry) {
 
 // KeyToWire fills the wire form of the record.
 func KeyToWire(e *canonical.Encoder, v *Key) {
-	e.Enum("kind", 0, uint8(v.Kind), 26)
+	e.Enum("kind", 0, uint8(v.Kind), 27)
 	e.Text("name", 0, v.Name)
 }
 
 // KeyFromWire reads the wire form of the record.
 func KeyFromWire(d *canonical.Decoder, v *Key) {
-	v.Kind = Kind(d.Enum("kind", 0, 26))
+	v.Kind = Kind(d.Enum("kind", 0, 27))
 	v.Name = d.Text("name", 0)
 }
 
@@ -2023,6 +2023,24 @@ func WindowEmitFromWire(d *canonical.Decoder, v *WindowEmit) {
 	}
 }
 
+// WindowLatestToWire fills the wire form of the record.
+func WindowLatestToWire(e *canonical.Encoder, v *WindowLatest) {
+	e.TextList("keys", 0, v.Keys)
+	if v.Delete != nil && e.Enter("delete", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Delete)
+		e.Leave()
+	}
+}
+
+// WindowLatestFromWire reads the wire form of the record.
+func WindowLatestFromWire(d *canonical.Decoder, v *WindowLatest) {
+	v.Keys = d.TextList("keys", 0)
+	if d.Has(1) && d.Enter("delete", 1) {
+		v.Delete = ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
 // RankingKeyToWire fills the wire form of the record.
 func RankingKeyToWire(e *canonical.Encoder, v *RankingKey) {
 	if e.Enter("value", 0, canonical.UnionSize()) {
@@ -2167,6 +2185,10 @@ func WindowProcessorToWire(e *canonical.Encoder, v *WindowProcessor) {
 		WindowEmitToWire(e, v.Emit)
 		e.Leave()
 	}
+	if v.Latest != nil && e.Enter("latest", 14, canonical.SizeOf(0, 2)) {
+		WindowLatestToWire(e, v.Latest)
+		e.Leave()
+	}
 }
 
 // WindowProcessorFromWire reads the wire form of the record.
@@ -2232,6 +2254,11 @@ func WindowProcessorFromWire(d *canonical.Decoder, v *WindowProcessor) {
 	if d.Has(13) && d.Enter("emit", 13) {
 		v.Emit = new(WindowEmit)
 		WindowEmitFromWire(d, v.Emit)
+		d.Leave()
+	}
+	if d.Has(14) && d.Enter("latest", 14) {
+		v.Latest = new(WindowLatest)
+		WindowLatestFromWire(d, v.Latest)
 		d.Leave()
 	}
 }
@@ -2360,6 +2387,236 @@ func CorrelatorFromWire(d *canonical.Decoder, v *Correlator) {
 		v.Routes = make([]SetRoute, n)
 		for i := 0; d.Element(i); i++ {
 			SetRouteFromWire(d, &v.Routes[i])
+		}
+	}
+}
+
+// JoinSideToWire fills the wire form of the record.
+func JoinSideToWire(e *canonical.Encoder, v *JoinSide) {
+	if e.List("inputs", 0, len(v.Inputs), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			InputToWire(e, &v.Inputs[i])
+		}
+	}
+	if v.Collect != nil && e.Enter("collect", 1, canonical.SizeOf(0, 2)) {
+		CollectToWire(e, v.Collect)
+		e.Leave()
+	}
+}
+
+// JoinSideFromWire reads the wire form of the record.
+func JoinSideFromWire(d *canonical.Decoder, v *JoinSide) {
+	if n := d.List("inputs", 0); n > 0 {
+		v.Inputs = make([]Input, n)
+		for i := 0; d.Element(i); i++ {
+			InputFromWire(d, &v.Inputs[i])
+		}
+	}
+	if d.Has(1) && d.Enter("collect", 1) {
+		v.Collect = new(Collect)
+		CollectFromWire(d, v.Collect)
+		d.Leave()
+	}
+}
+
+// JoinTimingToWire fills the wire form of the record.
+func JoinTimingToWire(e *canonical.Encoder, v *JoinTiming) {
+	if e.Enter("lateness", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Lateness)
+		e.Leave()
+	}
+	if e.Enter("idle", 1, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Idle)
+		e.Leave()
+	}
+}
+
+// JoinTimingFromWire reads the wire form of the record.
+func JoinTimingFromWire(d *canonical.Decoder, v *JoinTiming) {
+	if d.Enter("lateness", 0) {
+		DurationFromWire(d, &v.Lateness)
+		d.Leave()
+	}
+	if d.Enter("idle", 1) {
+		DurationFromWire(d, &v.Idle)
+		d.Leave()
+	}
+}
+
+// JoinTableToWire fills the wire form of the record.
+func JoinTableToWire(e *canonical.Encoder, v *JoinTable) {
+	if v.Delete != nil && e.Enter("delete", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Delete)
+		e.Leave()
+	}
+	if v.TTL != nil && e.Enter("ttl", 1, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, v.TTL)
+		e.Leave()
+	}
+}
+
+// JoinTableFromWire reads the wire form of the record.
+func JoinTableFromWire(d *canonical.Decoder, v *JoinTable) {
+	if d.Has(0) && d.Enter("delete", 0) {
+		v.Delete = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Has(1) && d.Enter("ttl", 1) {
+		v.TTL = new(Duration)
+		DurationFromWire(d, v.TTL)
+		d.Leave()
+	}
+}
+
+// MatchLatestToWire fills the wire form of the record.
+func MatchLatestToWire(e *canonical.Encoder, v *MatchLatest) {
+	if e.Enter("max_lag", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.MaxLag)
+		e.Leave()
+	}
+	if e.Enter("table", 1, canonical.SizeOf(0, 2)) {
+		JoinTableToWire(e, &v.Table)
+		e.Leave()
+	}
+}
+
+// MatchLatestFromWire reads the wire form of the record.
+func MatchLatestFromWire(d *canonical.Decoder, v *MatchLatest) {
+	if d.Enter("max_lag", 0) {
+		DurationFromWire(d, &v.MaxLag)
+		d.Leave()
+	}
+	if d.Enter("table", 1) {
+		JoinTableFromWire(d, &v.Table)
+		d.Leave()
+	}
+}
+
+// MatchAsofToWire fills the wire form of the record.
+func MatchAsofToWire(e *canonical.Encoder, v *MatchAsof) {
+	if e.Enter("timing", 0, canonical.SizeOf(0, 2)) {
+		JoinTimingToWire(e, &v.Timing)
+		e.Leave()
+	}
+	if e.Enter("table", 1, canonical.SizeOf(0, 2)) {
+		JoinTableToWire(e, &v.Table)
+		e.Leave()
+	}
+}
+
+// MatchAsofFromWire reads the wire form of the record.
+func MatchAsofFromWire(d *canonical.Decoder, v *MatchAsof) {
+	if d.Enter("timing", 0) {
+		JoinTimingFromWire(d, &v.Timing)
+		d.Leave()
+	}
+	if d.Enter("table", 1) {
+		JoinTableFromWire(d, &v.Table)
+		d.Leave()
+	}
+}
+
+// MatchWithinToWire fills the wire form of the record.
+func MatchWithinToWire(e *canonical.Encoder, v *MatchWithin) {
+	if v.Before != nil && e.Enter("before", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, v.Before)
+		e.Leave()
+	}
+	if v.After != nil && e.Enter("after", 1, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, v.After)
+		e.Leave()
+	}
+	if e.Enter("timing", 2, canonical.SizeOf(0, 2)) {
+		JoinTimingToWire(e, &v.Timing)
+		e.Leave()
+	}
+}
+
+// MatchWithinFromWire reads the wire form of the record.
+func MatchWithinFromWire(d *canonical.Decoder, v *MatchWithin) {
+	if d.Has(0) && d.Enter("before", 0) {
+		v.Before = new(Duration)
+		DurationFromWire(d, v.Before)
+		d.Leave()
+	}
+	if d.Has(1) && d.Enter("after", 1) {
+		v.After = new(Duration)
+		DurationFromWire(d, v.After)
+		d.Leave()
+	}
+	if d.Enter("timing", 2) {
+		JoinTimingFromWire(d, &v.Timing)
+		d.Leave()
+	}
+}
+
+// JoinToWire fills the wire form of the record.
+func JoinToWire(e *canonical.Encoder, v *Join) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.Detached)
+	if e.Enter("left", 1, canonical.SizeOf(0, 2)) {
+		JoinSideToWire(e, &v.Left)
+		e.Leave()
+	}
+	if e.Enter("right", 2, canonical.SizeOf(0, 2)) {
+		JoinSideToWire(e, &v.Right)
+		e.Leave()
+	}
+	if e.Enter("condition", 3, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Condition)
+		e.Leave()
+	}
+	if e.Enter("match", 4, canonical.UnionSize()) {
+		JoinMatchToWire(e, v.Match)
+		e.Leave()
+	}
+	if v.Missing != nil && e.Enter("missing", 5, canonical.UnionSize()) {
+		TimeoutActionToWire(e, v.Missing)
+		e.Leave()
+	}
+	if e.Enter("branching", 6, canonical.SizeOf(0, 1)) {
+		BranchingToWire(e, &v.Branching)
+		e.Leave()
+	}
+	if e.List("routes", 7, len(v.Routes), canonical.SizeOf(0, 4)) {
+		for i := 0; e.Element(i); i++ {
+			RouteToWire(e, &v.Routes[i])
+		}
+	}
+}
+
+// JoinFromWire reads the wire form of the record.
+func JoinFromWire(d *canonical.Decoder, v *Join) {
+	v.Name = d.Text("name", 0)
+	v.Detached = d.Bool(0)
+	if d.Enter("left", 1) {
+		JoinSideFromWire(d, &v.Left)
+		d.Leave()
+	}
+	if d.Enter("right", 2) {
+		JoinSideFromWire(d, &v.Right)
+		d.Leave()
+	}
+	if d.Enter("condition", 3) {
+		v.Condition = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("match", 4) {
+		v.Match = JoinMatchFromWire(d)
+		d.Leave()
+	}
+	if d.Has(5) && d.Enter("missing", 5) {
+		v.Missing = TimeoutActionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("branching", 6) {
+		BranchingFromWire(d, &v.Branching)
+		d.Leave()
+	}
+	if n := d.List("routes", 7); n > 0 {
+		v.Routes = make([]Route, n)
+		for i := 0; d.Element(i); i++ {
+			RouteFromWire(d, &v.Routes[i])
 		}
 	}
 }
@@ -4785,6 +5042,9 @@ func ModelToWire(e *canonical.Encoder, value Model) {
 	case *Placement:
 		e.Variant(25, canonical.SizeOf(2, 3))
 		PlacementToWire(e, v)
+	case *Join:
+		e.Variant(26, canonical.SizeOf(1, 8))
+		JoinToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -4792,7 +5052,7 @@ func ModelToWire(e *canonical.Encoder, value Model) {
 
 // ModelFromWire reads the wire form of the union.
 func ModelFromWire(d *canonical.Decoder) Model {
-	switch d.Variant(25) {
+	switch d.Variant(26) {
 	case 1:
 		v := new(Schema)
 		SchemaFromWire(d, v)
@@ -4893,6 +5153,10 @@ func ModelFromWire(d *canonical.Decoder) Model {
 		v := new(Placement)
 		PlacementFromWire(d, v)
 		return v
+	case 26:
+		v := new(Join)
+		JoinFromWire(d, v)
+		return v
 	}
 	return nil
 }
@@ -4921,6 +5185,42 @@ func TimeoutActionFromWire(d *canonical.Decoder) TimeoutAction {
 	case 2:
 		v := new(TimeoutSend)
 		TimeoutSendFromWire(d, v)
+		return v
+	}
+	return nil
+}
+
+// JoinMatchToWire fills the wire form of the union.
+func JoinMatchToWire(e *canonical.Encoder, value JoinMatch) {
+	switch v := value.(type) {
+	case *MatchLatest:
+		e.Variant(1, canonical.SizeOf(0, 2))
+		MatchLatestToWire(e, v)
+	case *MatchAsof:
+		e.Variant(2, canonical.SizeOf(0, 2))
+		MatchAsofToWire(e, v)
+	case *MatchWithin:
+		e.Variant(3, canonical.SizeOf(0, 3))
+		MatchWithinToWire(e, v)
+	default:
+		e.Missing()
+	}
+}
+
+// JoinMatchFromWire reads the wire form of the union.
+func JoinMatchFromWire(d *canonical.Decoder) JoinMatch {
+	switch d.Variant(3) {
+	case 1:
+		v := new(MatchLatest)
+		MatchLatestFromWire(d, v)
+		return v
+	case 2:
+		v := new(MatchAsof)
+		MatchAsofFromWire(d, v)
+		return v
+	case 3:
+		v := new(MatchWithin)
+		MatchWithinFromWire(d, v)
 		return v
 	}
 	return nil

@@ -63,6 +63,18 @@ var DefaultSessionWidth = Default[ISessionWidthContext]{"WIDTH 1d", (*NsplParser
 // DefaultSessionLateness stands for a missing LATENESS behind GAP.
 var DefaultSessionLateness = Default[IWindowLatenessContext]{"LATENESS 1m", (*NsplParser).WindowLateness}
 
+// DefaultMaxLag stands for a missing MAX LAG behind MATCH LATEST.
+var DefaultMaxLag = Default[IMaxLagContext]{"MAX LAG 0s", (*NsplParser).MaxLag}
+
+// DefaultAsofLateness stands for a missing LATENESS behind MATCH ASOF.
+var DefaultAsofLateness = Default[IWindowLatenessContext]{"LATENESS 1s", (*NsplParser).WindowLateness}
+
+// DefaultWithinLateness stands for a missing LATENESS behind MATCH WITHIN.
+var DefaultWithinLateness = Default[IWindowLatenessContext]{"LATENESS 1m", (*NsplParser).WindowLateness}
+
+// DefaultIdle stands for a missing IDLE of a join.
+var DefaultIdle = Default[IIdleContext]{"IDLE 10s", (*NsplParser).Idle}
+
 // DefaultFlush stands for a missing FLUSH.
 var DefaultFlush = Default[IFlushContext]{"FLUSH IMMEDIATE", (*NsplParser).Flush}
 

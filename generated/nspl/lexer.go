@@ -66,10 +66,10 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "'{'",
-		"'}'", "'['", "']'", "'('", "')'", "','", "';'", "'::'", "':'", "'.'",
-		"'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'",
-		"'%'", "'=='", "'<>'", "'||'",
+		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
+		"", "", "", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','",
+		"';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='",
+		"'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'", "'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -126,7 +126,8 @@ func nspllexerLexerInit() {
 		"CURSOR", "NEWER", "NEXT", "PAGE", "STREAM", "COMPRESSION", "FOLDER",
 		"GZIP", "LINES", "NONE", "PARQUET", "PARTITION", "SNAPPY", "ZSTD", "GRAPH",
 		"TRAFFIC", "ERRORS", "INSTANCE", "PARTITIONS", "PER", "NO", "DAY", "WEEK",
-		"MONTH", "YEAR", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA",
+		"MONTH", "YEAR", "ASOF", "BEFORE", "IDLE", "JOIN", "LAG", "MISSING",
+		"WITHIN", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA",
 		"PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16",
 		"UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8",
 		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
@@ -146,7 +147,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 449, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 456, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -165,11 +166,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 418, 3, 419, 5, 420, 7, 421, 9, 422, 11, 423,
-		13, 424, 15, 425, 17, 426, 19, 427, 21, 428, 23, 429, 25, 430, 27, 431,
-		29, 432, 31, 433, 33, 434, 35, 435, 37, 436, 39, 437, 41, 438, 43, 439,
-		45, 440, 47, 441, 49, 442, 51, 443, 53, 444, 55, 445, 57, 446, 59, 447,
-		61, 448, 63, 449, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 425, 3, 426, 5, 427, 7, 428, 9, 429, 11, 430,
+		13, 431, 15, 432, 17, 433, 19, 434, 21, 435, 23, 436, 25, 437, 27, 438,
+		29, 439, 31, 440, 33, 441, 35, 442, 37, 443, 39, 444, 41, 445, 43, 446,
+		45, 447, 47, 448, 49, 449, 51, 450, 53, 451, 55, 452, 57, 453, 59, 454,
+		61, 455, 63, 456, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -671,58 +672,65 @@ const (
 	NsplLexerWEEK              = 395
 	NsplLexerMONTH             = 396
 	NsplLexerYEAR              = 397
-	NsplLexerCASE              = 398
-	NsplLexerWHEN              = 399
-	NsplLexerTHEN              = 400
-	NsplLexerELSE              = 401
-	NsplLexerEND               = 402
-	NsplLexerINPUT             = 403
-	NsplLexerMETADATA          = 404
-	NsplLexerPARTIAL_OUTPUT    = 405
-	NsplLexerRELAY_STATE       = 406
-	NsplLexerUINT8             = 407
-	NsplLexerINT8              = 408
-	NsplLexerUINT16            = 409
-	NsplLexerINT16             = 410
-	NsplLexerUINT32            = 411
-	NsplLexerINT32             = 412
-	NsplLexerUINT64            = 413
-	NsplLexerINT64             = 414
-	NsplLexerFLOAT32           = 415
-	NsplLexerFLOAT64           = 416
-	NsplLexerUTF8              = 417
-	NsplLexerWORD              = 418
-	NsplLexerNUMERAL           = 419
-	NsplLexerQUOTED            = 420
-	NsplLexerDOLLAR_QUOTED     = 421
-	NsplLexerSPACE             = 422
-	NsplLexerCOMMENT           = 423
-	NsplLexerLEFT_BRACE        = 424
-	NsplLexerRIGHT_BRACE       = 425
-	NsplLexerLEFT_BRACKET      = 426
-	NsplLexerRIGHT_BRACKET     = 427
-	NsplLexerLEFT_PARENTHESIS  = 428
-	NsplLexerRIGHT_PARENTHESIS = 429
-	NsplLexerCOMMA             = 430
-	NsplLexerSEMICOLON         = 431
-	NsplLexerSCOPE_MARK        = 432
-	NsplLexerCOLON             = 433
-	NsplLexerDOT               = 434
-	NsplLexerMINUS             = 435
-	NsplLexerEQUAL             = 436
-	NsplLexerNOT_EQUAL         = 437
-	NsplLexerGREATER           = 438
-	NsplLexerLESS              = 439
-	NsplLexerGREATER_OR_EQUAL  = 440
-	NsplLexerLESS_OR_EQUAL     = 441
-	NsplLexerPLUS              = 442
-	NsplLexerSTAR              = 443
-	NsplLexerSLASH             = 444
-	NsplLexerPERCENT           = 445
-	NsplLexerDOUBLE_EQUAL      = 446
-	NsplLexerLESS_OR_GREATER   = 447
-	NsplLexerDOUBLE_BAR        = 448
-	NsplLexerUNKNOWN           = 449
+	NsplLexerASOF              = 398
+	NsplLexerBEFORE            = 399
+	NsplLexerIDLE              = 400
+	NsplLexerJOIN              = 401
+	NsplLexerLAG               = 402
+	NsplLexerMISSING           = 403
+	NsplLexerWITHIN            = 404
+	NsplLexerCASE              = 405
+	NsplLexerWHEN              = 406
+	NsplLexerTHEN              = 407
+	NsplLexerELSE              = 408
+	NsplLexerEND               = 409
+	NsplLexerINPUT             = 410
+	NsplLexerMETADATA          = 411
+	NsplLexerPARTIAL_OUTPUT    = 412
+	NsplLexerRELAY_STATE       = 413
+	NsplLexerUINT8             = 414
+	NsplLexerINT8              = 415
+	NsplLexerUINT16            = 416
+	NsplLexerINT16             = 417
+	NsplLexerUINT32            = 418
+	NsplLexerINT32             = 419
+	NsplLexerUINT64            = 420
+	NsplLexerINT64             = 421
+	NsplLexerFLOAT32           = 422
+	NsplLexerFLOAT64           = 423
+	NsplLexerUTF8              = 424
+	NsplLexerWORD              = 425
+	NsplLexerNUMERAL           = 426
+	NsplLexerQUOTED            = 427
+	NsplLexerDOLLAR_QUOTED     = 428
+	NsplLexerSPACE             = 429
+	NsplLexerCOMMENT           = 430
+	NsplLexerLEFT_BRACE        = 431
+	NsplLexerRIGHT_BRACE       = 432
+	NsplLexerLEFT_BRACKET      = 433
+	NsplLexerRIGHT_BRACKET     = 434
+	NsplLexerLEFT_PARENTHESIS  = 435
+	NsplLexerRIGHT_PARENTHESIS = 436
+	NsplLexerCOMMA             = 437
+	NsplLexerSEMICOLON         = 438
+	NsplLexerSCOPE_MARK        = 439
+	NsplLexerCOLON             = 440
+	NsplLexerDOT               = 441
+	NsplLexerMINUS             = 442
+	NsplLexerEQUAL             = 443
+	NsplLexerNOT_EQUAL         = 444
+	NsplLexerGREATER           = 445
+	NsplLexerLESS              = 446
+	NsplLexerGREATER_OR_EQUAL  = 447
+	NsplLexerLESS_OR_EQUAL     = 448
+	NsplLexerPLUS              = 449
+	NsplLexerSTAR              = 450
+	NsplLexerSLASH             = 451
+	NsplLexerPERCENT           = 452
+	NsplLexerDOUBLE_EQUAL      = 453
+	NsplLexerLESS_OR_GREATER   = 454
+	NsplLexerDOUBLE_BAR        = 455
+	NsplLexerUNKNOWN           = 456
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

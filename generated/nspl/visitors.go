@@ -212,6 +212,7 @@ type CreateProcessorVisitor[R any] interface {
 	VisitCreateReorderer(ICreateReordererContext) R
 	VisitCreateWindow(ICreateWindowContext) R
 	VisitCreateCorrelator(ICreateCorrelatorContext) R
+	VisitCreateJoin(ICreateJoinContext) R
 	VisitCreateInferencer(ICreateInferencerContext) R
 	VisitCreateWasm(ICreateWasmContext) R
 	VisitCreateEmitter(ICreateEmitterContext) R
@@ -233,6 +234,8 @@ func VisitCreateProcessor[R any](tree ICreateProcessorContext, visitor CreatePro
 		return visitor.VisitCreateWindow(tree.CreateWindow())
 	case hasRule(tree, NsplParserRULE_createCorrelator):
 		return visitor.VisitCreateCorrelator(tree.CreateCorrelator())
+	case hasRule(tree, NsplParserRULE_createJoin):
+		return visitor.VisitCreateJoin(tree.CreateJoin())
 	case hasRule(tree, NsplParserRULE_createInferencer):
 		return visitor.VisitCreateInferencer(tree.CreateInferencer())
 	case hasRule(tree, NsplParserRULE_createWasm):

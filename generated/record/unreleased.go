@@ -10,6 +10,11 @@ import (
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *Domain) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
 	if v.Resumes != 0 {
 		return "Domain.Resumes"
 	}
@@ -47,6 +52,11 @@ func (v *Operation) Unreleased() string {
 	if name := statement.UnreleasedStatement(v.Statement); name != "" {
 		return name
 	}
+	if v.Key != nil {
+		if name := v.Key.Unreleased(); name != "" {
+			return name
+		}
+	}
 	return ""
 }
 
@@ -61,6 +71,132 @@ func (v *Step) Unreleased() string {
 			return name
 		}
 	}
+	if name := v.Impact.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Engagement) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Rebuilt {
+		if name := v.Rebuilt[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Topology) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Edges {
+		if name := v.Edges[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *TopologyNode) Unreleased() string {
+	if name := v.Key.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *TopologyEdge) Unreleased() string {
+	if name := v.From.Unreleased(); name != "" {
+		return name
+	}
+	if name := v.To.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Impact) Unreleased() string {
+	for i := range v.Created {
+		if name := v.Created[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Dropped {
+		if name := v.Dropped[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Changed {
+		if name := v.Changed[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Moved {
+		if name := v.Moved[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Paused {
+		if name := v.Paused[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Flushed {
+		if name := v.Flushed[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Activated {
+		if name := v.Activated[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Rebuilt {
+		if name := v.Rebuilt[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Purged {
+		if name := v.Purged[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Refreshed {
+		if name := v.Refreshed[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Forced {
+		if name := v.Forced[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *ChangedAspect) Unreleased() string {
+	if name := v.Key.Unreleased(); name != "" {
+		return name
+	}
 	return ""
 }
 
@@ -69,6 +205,16 @@ func (v *Step) Unreleased() string {
 func (v *ModelChange) Unreleased() string {
 	for i := range v.Put {
 		if name := model.UnreleasedModel(v.Put[i]); name != "" {
+			return name
+		}
+	}
+	for i := range v.Drop {
+		if name := v.Drop[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
 			return name
 		}
 	}
@@ -87,8 +233,24 @@ func (v *Replacement) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *LifecycleChange) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
 	if v.Resume {
 		return "LifecycleChange.Resume"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *DomainAlteration) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
 	}
 	return ""
 }
@@ -122,6 +284,11 @@ func (v *Append) Unreleased() string {
 			return name
 		}
 	}
+	for i := range v.Topologies {
+		if name := v.Topologies[i].Unreleased(); name != "" {
+			return name
+		}
+	}
 	return ""
 }
 
@@ -132,6 +299,20 @@ func (v *AdmitCommit) Unreleased() string {
 		if name := v.Steps[i].Unreleased(); name != "" {
 			return name
 		}
+	}
+	for i := range v.Topologies {
+		if name := v.Topologies[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *RecordEngagement) Unreleased() string {
+	if name := v.Engagement.Unreleased(); name != "" {
+		return name
 	}
 	return ""
 }
@@ -159,6 +340,60 @@ func (v *Freeze) Unreleased() string {
 func (v *StoreReport) Unreleased() string {
 	for i := range v.Steps {
 		if name := v.Steps[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Topologies {
+		if name := v.Topologies[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Reassignment) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Copies) Unreleased() string {
+	if name := v.Key.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *BeginReign) Unreleased() string {
+	if name := v.Key.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *SetHolders) Unreleased() string {
+	if name := v.Key.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Relocation) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
 			return name
 		}
 	}
@@ -213,8 +448,27 @@ func (v *ModelImport) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *DomainCompletion) Unreleased() string {
+	for i := range v.Copies {
+		if name := v.Copies[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
 	if len(v.Rewinds) > 0 {
 		return "DomainCompletion.Rewinds"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *ScheduledNode) Unreleased() string {
+	if name := v.Key.Unreleased(); name != "" {
+		return name
 	}
 	return ""
 }
@@ -224,6 +478,11 @@ func (v *DomainCompletion) Unreleased() string {
 func (v *DomainSchedule) Unreleased() string {
 	for i := range v.Models {
 		if name := model.UnreleasedModel(v.Models[i]); name != "" {
+			return name
+		}
+	}
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
 			return name
 		}
 	}
@@ -257,6 +516,10 @@ func UnreleasedEffect(v Effect) string {
 		return v.Unreleased()
 	case *LifecycleChange:
 		return v.Unreleased()
+	case *DomainAlteration:
+		return v.Unreleased()
+	case *Relocation:
+		return v.Unreleased()
 	}
 	return ""
 }
@@ -273,9 +536,17 @@ func UnreleasedCommand(v Command) string {
 		return v.Unreleased()
 	case *AdmitCommit:
 		return v.Unreleased()
+	case *RecordEngagement:
+		return v.Unreleased()
 	case *Freeze:
 		return v.Unreleased()
 	case *StoreReport:
+		return v.Unreleased()
+	case *Reassignment:
+		return v.Unreleased()
+	case *BeginReign:
+		return v.Unreleased()
+	case *SetHolders:
 		return v.Unreleased()
 	case *AdvanceRestore:
 		return v.Unreleased()

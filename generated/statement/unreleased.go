@@ -47,8 +47,31 @@ func (v *Abbreviation) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *AlterModel) Unreleased() string {
+	if name := v.Key.Unreleased(); name != "" {
+		return name
+	}
 	for i := range v.Operations {
 		if name := UnreleasedOperation(v.Operations[i]); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *DropModel) Unreleased() string {
+	if name := v.Key.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *RebindResource) Unreleased() string {
+	for i := range v.Users {
+		if name := v.Users[i].Unreleased(); name != "" {
 			return name
 		}
 	}
@@ -60,6 +83,91 @@ func (v *AlterModel) Unreleased() string {
 func (v *StartDomain) Unreleased() string {
 	if v.Resume {
 		return "StartDomain.Resume"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *ShowCreate) Unreleased() string {
+	if name := v.Key.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *DescribeModel) Unreleased() string {
+	if name := v.Key.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *DescribeRelocation) Unreleased() string {
+	if name := v.Relocation.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *RelocationException) Unreleased() string {
+	if name := v.Member.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *MemberPartition) Unreleased() string {
+	if name := v.Member.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Relocation) Unreleased() string {
+	for i := range v.Members {
+		if name := v.Members[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.From {
+		if name := v.From[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.To {
+		if name := v.To[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Exceptions {
+		if name := v.Exceptions[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	for i := range v.Partitions {
+		if name := v.Partitions[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Relocate) Unreleased() string {
+	if name := v.Relocation.Unreleased(); name != "" {
+		return name
 	}
 	return ""
 }
@@ -82,7 +190,19 @@ func UnreleasedStatement(v Statement) string {
 		return v.Unreleased()
 	case *AlterModel:
 		return v.Unreleased()
+	case *DropModel:
+		return v.Unreleased()
+	case *RebindResource:
+		return v.Unreleased()
 	case *StartDomain:
+		return v.Unreleased()
+	case *ShowCreate:
+		return v.Unreleased()
+	case *DescribeModel:
+		return v.Unreleased()
+	case *DescribeRelocation:
+		return v.Unreleased()
+	case *Relocate:
 		return v.Unreleased()
 	}
 	return ""

@@ -14,6 +14,9 @@ var simple = map[int]*clause.Clause{
 	nspl.NsplParserRULE_deduplicateOn:      clause.DeduplicateKey,
 	nspl.NsplParserRULE_orderBy:            clause.OrderKey,
 	nspl.NsplParserRULE_rankingKey:         clause.RankingKey,
+	nspl.NsplParserRULE_latestBy:           clause.LatestDelete,
+	nspl.NsplParserRULE_joinMatch:          clause.JoinDelete,
+	nspl.NsplParserRULE_createJoin:         clause.JoinCondition,
 	nspl.NsplParserRULE_tensorInput:        clause.TensorInput,
 	nspl.NsplParserRULE_valueItem:          clause.Values,
 	nspl.NsplParserRULE_conflictDelete:     clause.Values,
@@ -37,6 +40,7 @@ var nodes = map[int]node{
 	nspl.NsplParserRULE_createInferencer: {clause.GeneratedSet, clause.GeneratedWhere},
 	nspl.NsplParserRULE_createWasm:       {clause.GeneratedSet, clause.GeneratedWhere},
 	nspl.NsplParserRULE_createCorrelator: {clause.CorrelatorSet, clause.CorrelatorWhere},
+	nspl.NsplParserRULE_createJoin:       {clause.JoinSet, clause.JoinWhere},
 	nspl.NsplParserRULE_createEmitter:    {clause.EmitterSet, clause.EmitterWhere},
 }
 
@@ -110,6 +114,8 @@ func (r *reading) where(outer []follow.Level) *clause.Clause {
 			return clause.LeftPredicate
 		case side == "right":
 			return clause.RightPredicate
+		case side == "with":
+			return clause.JoinRight
 		}
 		return clause.SourcePredicate
 	case nspl.NsplParserRULE_filter, nspl.NsplParserRULE_nodeOperation, nspl.NsplParserRULE_ingestorOperation:
@@ -127,11 +133,19 @@ func (r *reading) where(outer []follow.Level) *clause.Clause {
 	return r.node().where
 }
 
-// side tells the side of a correlator whose inputs the cursor is in; empty for other nodes.
+// side tells the side of a correlator or join whose inputs the cursor is in; empty outside of inputs.
 func (r *reading) side() string {
 	level, ok := r.in(nspl.NsplParserRULE_inputs)
-	if !ok || !r.within(nspl.NsplParserRULE_createCorrelator) {
+	if !ok {
 		return ""
+	}
+	return r.sideOf(level)
+}
+
+// sideOf returns the word that introduces a list of inputs: left or right in a correlator, from or with in a join.
+func (r *reading) sideOf(level follow.Level) string {
+	if !r.within(nspl.NsplParserRULE_createCorrelator) {
+		return r.word(level.Start - 1)
 	}
 	return r.word(level.Start - 2)
 }

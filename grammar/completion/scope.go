@@ -57,7 +57,7 @@ func (r *reading) read(scope model.Scope) []Column {
 	case clause.Left:
 		return r.fields(nspl.SlotRelay, r.sided("left")...)
 	case clause.Right:
-		return r.fields(nspl.SlotRelay, r.sided("right")...)
+		return r.fields(nspl.SlotRelay, r.sided("right", "with")...)
 	case clause.Error:
 		return columns(shape.ErrorRecord().Fields)
 	}
@@ -116,6 +116,8 @@ func (r *reading) input() []Column {
 		return arguments
 	case r.within(nspl.NsplParserRULE_createSubscription):
 		return r.fields(nspl.SlotRelay, r.names(nspl.SlotRelay, nspl.NsplParserRULE_createSubscription)...)
+	case r.within(nspl.NsplParserRULE_createJoin):
+		return r.fields(nspl.SlotRelay, r.sided("from")...)
 	case r.within(nspl.NsplParserRULE_inputOperation):
 		if level, ok := r.in(nspl.NsplParserRULE_inputOperation); ok {
 			return r.fields(nspl.SlotRelay, r.nameIn(nspl.SlotRelay, level))
@@ -143,12 +145,12 @@ func (r *reading) decoded() (fields []Column) {
 	return fields
 }
 
-// sided returns the input relays of one side of a correlator.
-func (r *reading) sided(side string) []string {
+// sided returns the input relays of one side of a correlator or join.
+func (r *reading) sided(words ...string) []string {
 	var relays []string
 	for _, n := range r.named {
 		inputs, ok := follow.Within(n.Levels, nspl.NsplParserRULE_inputs)
-		if ok && n.Levels[0].Rule == nspl.NsplParserRULE_input && r.word(inputs.Start-2) == side {
+		if ok && n.Levels[0].Rule == nspl.NsplParserRULE_input && slices.Contains(words, r.sideOf(inputs)) {
 			relays = append(relays, r.word(n.Start))
 		}
 	}

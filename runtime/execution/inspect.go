@@ -7,6 +7,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
@@ -45,6 +46,11 @@ type Inspection struct {
 	Late     int64
 	// Watermark is that of ALIGNED windows; nil while there is none.
 	Watermark *int64
+	// Skipped counts the rows that REQUIRED SKIP has dropped.
+	Skipped uint64
+	// Join is nil except for a join that runs. PausedBy names the joins that pause an ingestor.
+	Join     *message.JoinReading
+	PausedBy []string
 }
 
 // Steps lists the declared steps and relays.
@@ -73,9 +79,9 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 		i.Running = s.Revision.Mode == revision.BuildModeRunning
 		i.Queued, i.Pending, i.Waiting, i.Late = i.Queued+task.Queued(), i.Pending+task.Pending(), i.Waiting+task.Waiting(), i.Late+task.Late()
 		i.States = addWaits(i.States, task.StateWaits())
-		if mark := task.Watermark(); mark != nil && (i.Watermark == nil || *mark < *i.Watermark) {
-			i.Watermark = mark
-		}
+		i.Watermark = earlier(i.Watermark, task.Watermark())
+		i.Skipped += task.Skipped()
+		i.Join = addJoins(i.Join, joinOf(task))
 		if i.Readiness == nil || i.Readiness.Err == nil { // a connection that fails is the one to show
 			if i.Readiness = found.readiness(); i.Readiness != nil || i.Notices == nil {
 				i.Notices = task.Notices()
@@ -85,6 +91,7 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 		i.MessageErrors, i.GeneralErrors = i.MessageErrors+failed, i.GeneralErrors+general
 		if found.ingestor != nil {
 			i.Pressed, i.Assignment = found.ingestor.Pressed(), found.ingestor.Assignment()
+			i.PausedBy = task.PausedBy()
 		}
 	}
 	return i, len(parts) > 0

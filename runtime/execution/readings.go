@@ -27,7 +27,10 @@ func (s *Snapshot) Readings() (list []message.NodeReading, _ error) {
 		local, _ := s.Inspect(identity)
 		reading := message.NodeReading{
 			Kind: uint8(identity.Kind), Name: identity.Name, MessageErrors: local.MessageErrors, GeneralErrors: local.GeneralErrors,
-			Retained: uint64(local.Retained), Pressed: local.Pressed, Waiting: uint64(local.Waiting),
+			Retained: uint64(local.Retained), Pressed: local.Pressed, Waiting: uint64(local.Waiting), Skipped: local.Skipped, Join: local.Join,
+		}
+		if len(local.PausedBy) > 0 {
+			reading.Activity = &message.Activity{PausedBy: local.PausedBy}
 		}
 		if len(s.layout.partsOf(identity)) > 1 { // a node of release 2 would refuse it
 			reading.Late = uint64(local.Late)
@@ -39,7 +42,8 @@ func (s *Snapshot) Readings() (list []message.NodeReading, _ error) {
 			}
 			reading.Edges = append(reading.Edges, message.EdgeReading{Relay: t.Relay, Sent: t.Sent, Flow: flow})
 		}
-		if reading.Edges != nil || reading.Pressed || reading.MessageErrors+reading.GeneralErrors+reading.Retained+reading.Waiting+reading.Late > 0 {
+		if reading.Edges != nil || reading.Pressed || reading.Join != nil || reading.Activity != nil ||
+			reading.Skipped+reading.MessageErrors+reading.GeneralErrors+reading.Retained+reading.Waiting+reading.Late > 0 {
 			list = append(list, reading)
 		}
 	}
@@ -55,6 +59,11 @@ func (i *Inspection) Add(identity revision.Identity, host string, readings []mes
 		i.MessageErrors, i.GeneralErrors = i.MessageErrors+r.MessageErrors, i.GeneralErrors+r.GeneralErrors
 		i.Retained, i.Waiting, i.Pressed = i.Retained+int(r.Retained), i.Waiting+int(r.Waiting), i.Pressed || r.Pressed
 		i.Late += int64(r.Late)
+		i.Skipped += r.Skipped
+		i.Join = addJoins(i.Join, r.Join)
+		if r.Activity != nil {
+			i.PausedBy = union(i.PausedBy, r.Activity.PausedBy)
+		}
 		for _, edge := range r.Edges {
 			saved, err := checkpoint.DecodeFlow(edge.Flow)
 			if err != nil {
@@ -136,7 +145,11 @@ func (h *Host) Troubles(domain string) (list []message.Trouble) {
 	}
 	for _, identity := range s.emptied.Steps {
 		if time.Since(s.emptied.At) < emptiedNotice {
-			add(report.Name(identity), "began without its state at "+s.emptied.At.UTC().Format(time.RFC3339)+", because no disk had it")
+			text := "began without its state at " + s.emptied.At.UTC().Format(time.RFC3339) + ", because no disk had it"
+			if identity.Kind == revision.NodeKindJoin {
+				text += "; its right side is empty until its sources send their rows again"
+			}
+			add(report.Name(identity), text)
 		}
 	}
 	for identity, reign := range s.reigns {

@@ -17,6 +17,8 @@ func (s *Snapshot) Traffic() (nodes []message.NodeReading, branches []message.Br
 			failed, general := found.task.Errors()
 			reading.MessageErrors, reading.GeneralErrors = reading.MessageErrors+failed, reading.GeneralErrors+general
 			reading.Waiting += uint64(found.task.Waiting())
+			reading.Skipped += found.task.Skipped()
+			reading.Join = addJoins(reading.Join, joinOf(found.task))
 			if a := s.activity(found); reading.Activity == nil || ease(a) < ease(reading.Activity) {
 				reading.Activity = a
 			}

@@ -24,6 +24,27 @@ func (t *Task) Activity() *message.Activity {
 	return a
 }
 
+// Skipped returns the number of rows that REQUIRED SKIP has dropped.
+func (t *Task) Skipped() uint64 { return t.skipped.Load() }
+
+// Standing returns that of a join; false for any other step.
+func (t *Task) Standing() (operator.JoinStanding, bool) {
+	join, is := t.stateful.(operator.Joining)
+	if !is {
+		return operator.JoinStanding{}, false
+	}
+	return join.Standing(), true
+}
+
+// PausedBy names the joins that pause an ingestor.
+func (t *Task) PausedBy() []string {
+	var a message.Activity
+	if external, is := t.work.(operator.External); is {
+		external.Describe(&a)
+	}
+	return a.PausedBy
+}
+
 // Seconds returns the time that the task has spent on an occupation.
 func (t *Task) Seconds(o message.Occupation) float64 { return t.watch.Seconds(o) }
 

@@ -8,13 +8,16 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/prometheus/client_golang/prometheus"
 
+	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/flush"
 	"nervix/runtime/node/operator"
+	"nervix/runtime/partition"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 )
@@ -47,6 +50,8 @@ type dependency struct {
 	constant []arrow.Array
 	// waiting counts the parked rows for which this is the first state that is missing.
 	waiting *atomic.Int64
+	// skipped counts the rows that it has dropped; SKIP only.
+	skipped prometheus.Counter
 }
 
 // parking is the input of a batch that waits, and the dependency that it waits for.
@@ -220,11 +225,35 @@ func (d *dependencies) resolve(ctx context.Context, input int, b *batch.Batch) {
 	keys := b.Keys
 	selections := divide(b, verdicts)
 	parts := b.Split(selections...)
+	d.countSkipped(bound, keys, selections[skip])
 	parts[skip].Acks.Resolve(nil)
 	for lacks, part := range parts[wait:] {
 		d.park(parking{input, lacks}, d.task.host.withoutAbandoned(part))
 	}
 	d.pass(ctx, input, parts[bind], bound, keys, selections[bind])
+}
+
+// countSkipped counts the selected rows, each for the first dependency with REQUIRED SKIP that has no state for its branch.
+func (d *dependencies) countSkipped(bound *binding, keys batch.Keys, selected []int32) {
+	rows := make([]int, len(d.list))
+	for _, row := range selected {
+		ordinal := uint32(0)
+		if keys.Row != nil {
+			ordinal = keys.Row[row]
+		}
+		for i := range d.list {
+			if bound.rows[i][ordinal] < 0 && d.list[i].absent == revision.StateAbsenceSkip {
+				rows[i]++
+				break
+			}
+		}
+	}
+	for i, count := range rows {
+		if count > 0 {
+			d.list[i].skipped.Add(float64(count))
+			d.task.skipped.Add(uint64(count))
+		}
+	}
 }
 
 // divide lists the rows of each verdict.
@@ -305,6 +334,12 @@ func (b *Builder) Dependencies(plans []revision.StateDependency) {
 		shape := b.env.Schema(b.env.Revision.Relays[plan.Relay].Schema)
 		b.State.Fields = append(b.State.Fields, shape.Fields...)
 		made := dependency{relay: b.env.Relays[plan.Relay], absent: plan.Absent, waiting: new(atomic.Int64)}
+		if plan.Absent == revision.StateAbsenceSkip {
+			step := partition.Step(b.task.identity)
+			made.skipped = b.env.Metrics.RowsSkippedTotal.With(metric.StateLabels{
+				Domain: b.env.Revision.Domain, TargetKind: step.Kind.String(), Target: step.Name, Relay: partition.Declared(made.relay.Name),
+			})
+		}
 		if plan.Default != nil {
 			made.constant = b.constant(plan.Default, shape)
 		}

@@ -105,7 +105,8 @@ type Task struct {
 	working        atomic.Bool
 	pending        atomic.Int64
 	moves          atomic.Uint64
-	retained, late atomic.Int64 // rows; see Retains and Late
+	retained, late atomic.Int64  // rows; see Retains and Late
+	skipped        atomic.Uint64 // rows; see Skipped
 	remembered     atomic.Int64
 	watermark      atomic.Pointer[int64]
 	lost           int // rows that ended with the task for good

@@ -18,9 +18,9 @@ enums:
     values:
       - {name: rows, doc: The rows of a route or an input.}
       - {name: error, doc: The records of an error policy.}
-      - {name: timeout, doc: The rows of a correlator that found no partner.}
+      - {name: timeout, doc: The rows of a correlator or join that found no partner.}
       - {name: state, doc: Reads of materialized state. They are not counted.}
-      - {name: left, doc: The left input of a correlator.}
+      - {name: left, doc: The left input of a correlator or join.}
       - {name: right, doc: Its right input.}
   - name: QuiesceMode
     doc: What the senders of an ingestor meet during a pause.
@@ -42,6 +42,7 @@ enums:
       - {name: subscriber, doc: A BLOCKING subscription of the relay reads too slowly.}
       - {name: network, doc: The batches of the relay wait on their way between two nodes.}
       - {name: unknown, doc: "Its node does not answer or runs a release that measures no times, or the waits form a cycle."}
+      - {name: join, doc: "The buffer of the join is full, so it pauses the sources that are ahead."}
   - name: Role
     doc: What a node is to the consensus.
     values:
@@ -90,6 +91,8 @@ objects:
       - {name: connector, type: string, omit: true, doc: "The system of an ingestor or emitter, such as KAFKA."}
       - {name: on_quiesce, type: "?OnQuiesce", omit: true, doc: Of an ingestor.}
       - {name: emit_each, type: string, omit: true, doc: "The interval of a window processor with EMIT EACH, whose retained rows are its groups."}
+      - {name: latest_by, type: "[]string", omit: true, doc: "The key of a window processor with LATEST BY, which retains the newest row of each key instead."}
+      - {name: match, type: string, omit: true, doc: "Of a join: LATEST, ASOF or WITHIN."}
       - {name: schema, type: string, omit: true, doc: Of a relay.}
       - {name: capacity, type: u64, omit: true, doc: "Of a relay: the batches that each consumer may queue for each concrete branch."}
       - {name: materialized, type: bool, omit: true, doc: The relay keeps its latest rows.}
@@ -144,8 +147,18 @@ objects:
       - {name: times, type: "?Times", doc: "Seconds since the step started, summed over its owners. Null for a relay, a step that does not run, and on a node of release 2."}
       - {name: recent, type: "?Times", doc: "The same as shares of about the last second, on the owner that was idle least. They add up to 1."}
       - {name: connection, type: "?Connection", doc: Null until a source or sink has tried.}
-      - {name: held, type: "[]string", doc: "What keeps records out of an ingestor: entity_pause, domain_pause, handoff or memory_pressure."}
+      - {name: held, type: "[]string", doc: "What keeps records out of an ingestor: entity_pause, domain_pause, handoff, memory_pressure or join."}
       - {name: awaiting, type: f64, omit: true, doc: The share of about the last second in which the source of an ingestor took no records because it waited for acknowledgements.}
+      - {name: paused_by, type: "[]string", omit: true, doc: The joins that pause an ingestor.}
+      - {name: join, type: "?JoinTraffic", omit: true, doc: Of a join that runs.}
+  - name: JoinTraffic
+    doc: How a join stands on all nodes that answered.
+    fields:
+      - {name: missing_rows, type: u64, doc: Left rows that went to ON MISSING.}
+      - {name: late_rows, type: u64, doc: Rows that came behind its horizon.}
+      - {name: buffer_rows, type: u64, doc: "Stored rows, without the newest one of each key of its table."}
+      - {name: buffer_bytes, type: u64, doc: Their size.}
+      - {name: waits_for, type: "[]string", doc: The ingestors that the stored left rows wait for.}
   - name: Figures
     doc: The counters and levels of a part on all nodes that answered.
     fields:
@@ -157,6 +170,7 @@ objects:
       - {name: general_errors, type: u64, doc: "Other failures, such as each try of a sink."}
       - {name: waiting_rows, type: "?u64", doc: Rows that it has yet to pass on. Null on a node of release 2.}
       - {name: retained_rows, type: u64, doc: "Rows in its state, also those of a materialized relay."}
+      - {name: skipped_rows, type: u64, omit: true, doc: Rows that REQUIRED SKIP has dropped since the step started.}
   - name: Queue
     doc: The batches that wait for one consumer of a relay.
     fields:
@@ -353,6 +367,7 @@ objects:
       - {name: state_ended, go: Ended, type: "[]Key", omit: true, doc: "The parts whose state a change or a START ends, also where that is keys, offsets or nothing yet."}
       - {name: incomplete, type: "[]RetainedRows", omit: true, doc: Retained rows that lack a new value.}
       - {name: partial, type: "[]RetainedRows", omit: true, doc: Groups of EMIT EACH in which a new aggregate counts from the change on.}
+      - {name: empty_tables, type: "[]Key", omit: true, doc: The joins and windows whose table lacks the rows that its sources have already sent.}
       - {name: operations, type: "[]Operation", doc: In order.}
       - {name: steps, type: "[]Step", doc: In order.}
       - {name: output, type: "[]string", doc: The lines of the COMMIT.}

@@ -56,8 +56,14 @@ contexts:
   - {name: Invoke, text: INVOKE, doc: "A complete INVOKE call."}
   - {name: RankingKey, text: ORDER BY, doc: "ORDER BY of a window processor's route.", scopes: {bare: Finished, output: Finished}}
   - {name: FunctionBody, text: the body of a function, doc: "The expression of a UDF; its arguments are the row.", scopes: {bare: Input}}
+  - {name: JoinRight, text: WITH … WHERE, doc: "Source predicate of a join's right side.", scopes: {bare: Right, right: Right, branch: Branch}}
+  - {name: JoinCondition, text: "ON", doc: "ON of a join.", scopes: {bare: Input, input: Input, right: Right}}
+  - {name: JoinDelete, text: DELETE WHEN, doc: "DELETE WHEN of a join.", scopes: {bare: Right, right: Right}}
+  - {name: JoinSet, text: SET, doc: "SET of a join's route.", scopes: {bare: Working, message: Working, input: Input, right: Right, output: Built, branch: Branch}}
+  - {name: JoinWhere, text: WHERE, doc: "WHERE of a join's route.", scopes: {bare: Finished, message: Finished, input: Input, right: Right, output: Finished, branch: Branch}}
+  - {name: LatestDelete, text: DELETE WHEN, doc: "DELETE WHEN behind LATEST BY.", scopes: {bare: Input, input: Input}}
 sets:
   - {name: everywhere, except: [Invoke]}
   - {name: not_in_defaults, except: [Invoke, StateDefault]}
-  - {name: lookups, except: [Invoke, StateDefault, DeduplicateKey, OrderKey, AggregateArgument, Subscription, FunctionBody]}
+  - {name: lookups, except: [Invoke, StateDefault, DeduplicateKey, OrderKey, AggregateArgument, Subscription, FunctionBody, JoinCondition, JoinDelete, LatestDelete]}
   - {name: header_sources, contexts: [IngestorFilter, IngestorSet, IngestorWhere, ErrorSet, GeneralErrorSet]}

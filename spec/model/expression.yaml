@@ -14,7 +14,7 @@ enums:
       - {name: OUTPUT, doc: The output row under construction.}
       - {name: BRANCH, doc: The key of the concrete branch.}
       - {name: LEFT, doc: The left row of a correlation.}
-      - {name: RIGHT, doc: The right row of a correlation.}
+      - {name: RIGHT, doc: The right row of a correlation or a join.}
       - {name: METADATA, doc: Source metadata such as a Kafka offset.}
       - {name: PARTIAL_OUTPUT, doc: The unfinished output of a failed row.}
       - {name: ERROR, doc: The structured error of a failed row.}

@@ -37,6 +37,7 @@ enums:
       - {name: WASM_PROCESSOR, text: wasm processor, is: [Node, Stateful], doc: A guest module run over rows.}
       - {name: EMITTER, text: emitter, is: [Node], doc: A sink.}
       - {name: PLACEMENT, text: placement, is: [], doc: A rule about where nodes run.}
+      - {name: JOIN, text: join, is: [Node, Stateful], doc: Enrichment of the rows of one side with those of another.}
   - name: ErrorAction
     doc: What a node-wide error policy does.
     values: [{name: IGNORE, doc: Acknowledge and record nothing.}, {name: LOG, doc: Report. A record that fails by its content is acknowledged.}]
@@ -196,7 +197,7 @@ structs:
       - {name: Relay, type: string, ref: RELAY, role: error route, quiesce: ENTITY_PAUSE, aspect: error policy target, doc: The error relay.}
       - {name: Set, type: "[]Assignment", min: 1, quiesce: DYNAMIC, aspect: error policy, with: {Scope: BARE}, doc: Fields of the error record; their scope is BARE.}
   - name: Route
-    doc: One TO of a junction, deduplicator, reorderer or inferencer.
+    doc: One TO of a junction, deduplicator, reorderer, join or inferencer.
     fields:
       - {name: Relay, type: string, ref: RELAY, role: output, quiesce: ENTITY_PAUSE, aspect: routes, doc: The target relay.}
       - {name: Construction, type: Construction, quiesce: DYNAMIC, aspect: route construction, doc: The output row.}
@@ -222,4 +223,4 @@ unions:
   - {name: Flush, doc: When a route's buffered rows leave., variants: [FlushImmediate, FlushEach]}
   - {name: MessageError, doc: What happens to a failed row., variants: [IgnoreError, LogError, SendError]}
   - {name: StatePolicy, doc: What happens while a materialized relay has no state., variants: [RequiredSkip, RequiredWait, DefaultState]}
-  - {name: Model, doc: A declared entity of a domain., variants: [Schema, WireJSONSchema, WireCBORSchema, WireAVROSchema, Codec, Client, Vhost, Endpoint, SignalingProtocol, Branch, Relay, HashMap, UDF, Ingestor, Reingestor, Generator, Junction, Deduplicator, Reorderer, WindowProcessor, Correlator, Inferencer, WASMProcessor, Emitter, Placement]}
+  - {name: Model, doc: A declared entity of a domain., variants: [Schema, WireJSONSchema, WireCBORSchema, WireAVROSchema, Codec, Client, Vhost, Endpoint, SignalingProtocol, Branch, Relay, HashMap, UDF, Ingestor, Reingestor, Generator, Junction, Deduplicator, Reorderer, WindowProcessor, Correlator, Inferencer, WASMProcessor, Emitter, Placement, Join]}

@@ -1,4 +1,4 @@
-# Processors: junctions, deduplicators, reorderers, windows, correlators, inferencers, WASM.
+# Processors: junctions, deduplicators, reorderers, windows, correlators, joins, inferencers, WASM.
 package: model
 structs:
   - name: Junction
@@ -72,7 +72,12 @@ structs:
     doc: "EMIT EACH: the window emits the current row of each group that has changed, and saves its aggregates instead of its rows."
     fields:
       - {name: Each, type: Duration, doc: The longest time from a change of a group to its row.}
-      - {name: TTL, type: "?Duration", doc: WIDTH ALL forgets a group that has had no row for so long; never when absent.}
+      - {name: TTL, type: "?Duration", doc: "WIDTH ALL forgets a group that has had no row for so long, or with LATEST BY a key; never when absent."}
+  - name: WindowLatest
+    doc: "LATEST BY: the window keeps the newest row of each key, and aggregates those."
+    fields:
+      - {name: Keys, type: "[]string", min: 1, pattern: name, doc: Fields of the input.}
+      - {name: Delete, type: "?Expression", doc: "DELETE WHEN: a row for which it is true removes its key."}
   - name: RankingKey
     doc: One item of ORDER BY; nulls come last in both directions.
     fields: [{name: Value, type: Expression, doc: A scalar of the finished row.}, {name: Descending, type: bool, doc: DESC.}]
@@ -110,6 +115,7 @@ structs:
       - {name: Session, type: "?WindowSession", quiesce: ENTITY_PAUSE, aspect: window model, doc: Present for GAP; Width then holds a duration.}
       - {name: Calendar, type: "?WindowCalendar", quiesce: ENTITY_PAUSE, aspect: window model, doc: Present for a calendar window; Alignment then holds its lateness.}
       - {name: Emit, type: "?WindowEmit", quiesce: ENTITY_PAUSE, aspect: window model, doc: Absent for a window that emits only when it closes.}
+      - {name: Latest, type: "?WindowLatest", quiesce: ENTITY_PAUSE, aspect: window model, doc: Absent for a window in which every row counts.}
   - name: TimeoutDrop
     doc: A row without partner is dropped.
     fields: []
@@ -136,6 +142,48 @@ structs:
       - {name: Branching, type: Branching, quiesce: ENTITY_PAUSE, aspect: branching, doc: Branch of all inputs and outputs.}
       - {name: States, type: "[]StateDependency", quiesce: ENTITY_PAUSE, aspect: materialized dependencies, doc: Dependencies in written order.}
       - {name: Routes, type: "[]SetRoute", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
+  - name: JoinSide
+    doc: FROM or WITH of a join.
+    fields:
+      - {name: Inputs, type: "[]Input", min: 1, quiesce: NESTED, aspect: inputs, otherwise: ENTITY_PAUSE, doc: At least one.}
+      - {name: Collect, type: "?Collect", quiesce: DYNAMIC, aspect: collection, doc: Input collection.}
+  - name: JoinTiming
+    doc: How a join follows the event time of its sides.
+    fields:
+      - {name: Lateness, type: Duration, doc: How far the time of a side must have passed a row.}
+      - {name: Idle, type: Duration, doc: After so long without a record the time of a source moves on by itself.}
+  - name: JoinTable
+    doc: How the keys of a right side disappear.
+    fields:
+      - {name: Delete, type: "?Expression", doc: "DELETE WHEN: a right row for which it is true removes its key."}
+      - {name: TTL, type: "?Duration", doc: A left row matches no version that is so much older; any when absent.}
+  - name: MatchLatest
+    doc: The partner is the current row of the key.
+    fields:
+      - {name: MaxLag, type: Duration, doc: How far the table may be behind the arrival of a left row.}
+      - {name: Table, type: JoinTable, doc: The right side.}
+  - name: MatchAsof
+    doc: The partner is the last row of the key that is not dated after the left row.
+    fields: [{name: Timing, type: JoinTiming, doc: The times of the sides.}, {name: Table, type: JoinTable, doc: The right side.}]
+  - name: MatchWithin
+    doc: The partners are all rows of the key in a span around the time of the left row.
+    fields:
+      - {name: Before, type: "?Duration", doc: How much earlier a partner may be; 0 when absent.}
+      - {name: After, type: "?Duration", doc: How much later it may be; 0 when absent.}
+      - {name: Timing, type: JoinTiming, doc: The times of the sides.}
+  - name: Join
+    kind: JOIN
+    doc: Gives each row of the left side its partners of the right side.
+    fields:
+      - {name: Name, type: string, key: true, doc: Name in the domain.}
+      - {name: Detached, type: bool, quiesce: ENTITY_PAUSE, aspect: attachment, doc: DETACHED instead of ATTACHED.}
+      - {name: Left, type: JoinSide, quiesce: NESTED, aspect: inputs, otherwise: ENTITY_PAUSE, doc: FROM.}
+      - {name: Right, type: JoinSide, quiesce: NESTED, aspect: inputs, otherwise: ENTITY_PAUSE, doc: WITH.}
+      - {name: Condition, type: Expression, quiesce: ENTITY_PAUSE, aspect: structure, doc: "ON: its equalities between the sides are the key."}
+      - {name: Match, type: JoinMatch, quiesce: ENTITY_PAUSE, aspect: structure, doc: Which rows of the key are partners.}
+      - {name: Missing, type: "?TimeoutAction", quiesce: ENTITY_PAUSE, aspect: missing rows, doc: "ON MISSING; absent for NULL, which gives the routes a partner of nulls."}
+      - {name: Branching, type: Branching, quiesce: ENTITY_PAUSE, aspect: branching, doc: Branch of all inputs and outputs.}
+      - {name: Routes, type: "[]Route", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
   - name: TensorDimension
     doc: One axis of a tensor.
     fields:
@@ -193,3 +241,4 @@ structs:
       - {name: GlobalError, type: ErrorAction, quiesce: ENTITY_PAUSE, aspect: global error, doc: Policy for failures of the guest.}
 unions:
   - {name: TimeoutAction, doc: What happens to a row without partner., variants: [TimeoutDrop, TimeoutSend]}
+  - {name: JoinMatch, doc: MATCH of a join., variants: [MatchLatest, MatchAsof, MatchWithin]}

@@ -47,9 +47,10 @@ createWindow
     : WINDOW PROCESSOR freshName FROM inputs filter? windowExtent branching? stateDependency*
       windowRoute+
     ;
-// The checks behind the grammar say which windows take GROUP BY and EMIT EACH.
+// The checks behind the grammar say which windows take LATEST BY, GROUP BY and EMIT EACH.
 windowExtent
-    : ( WIDTH ( ALL | windowCalendar | windowBounds windowStep? windowAlignment? ) | windowSession ) groupBy? emitEach?
+    : ( WIDTH ( ALL | windowCalendar | windowBounds windowStep? windowAlignment? ) | windowSession )
+      latestBy? groupBy? emitEach?
     ;
 windowCalendar : ( DAY | WEEK | MONTH | YEAR ) ( IN QUOTED )? ( windowLateness | LATENESS ALL )? ;
 windowStep : STEP windowBounds ;
@@ -58,6 +59,8 @@ windowOffset : OFFSET duration ;
 windowLateness : LATENESS duration ;
 windowSession : GAP duration sessionWidth? windowLateness? ;
 sessionWidth : WIDTH durationBound ;
+latestBy : LATEST BY field ( ',' field )* deleteWhen? ;
+deleteWhen : DELETE WHEN expr ;
 groupBy : GROUP BY field ( ',' field )* ;
 emitEach : EMIT EACH duration groupTtl? ;
 groupTtl : TTL duration ;
@@ -77,6 +80,18 @@ createCorrelator
       branching? stateDependency* setRoute+
     ;
 timeoutAction : DROP | SEND TO relayRef ;
+
+createJoin
+    : JOIN freshName FROM inputs WITH inputs ON expr joinMatch ON MISSING ( NULL | timeoutAction ) branching? route+
+    ;
+joinMatch
+    : MATCH
+      ( ( LATEST maxLag? | ASOF windowLateness? idle? ) deleteWhen? groupTtl?
+      | WITHIN ( duration ( BEFORE ( duration AFTER )? | AFTER ) )? windowLateness? idle?
+      )
+    ;
+maxLag : MAX LAG duration ;
+idle : IDLE duration ;
 
 createInferencer
     : INFERENCER freshName FROM inputs filter? USING resourceBinding FILE QUOTED

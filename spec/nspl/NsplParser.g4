@@ -76,6 +76,7 @@ createProcessor
     | createReorderer
     | createWindow
     | createCorrelator
+    | createJoin
     | createInferencer
     | createWasm
     | createEmitter
@@ -358,6 +359,7 @@ droppedModel
     | REINGESTOR ifExists? reingestorRef
     | REORDERER ifExists? reordererRef
     | CORRELATOR ifExists? correlatorRef
+    | JOIN ifExists? joinRef
     | INFERENCER ifExists? inferencerRef
     | WASM PROCESSOR ifExists? wasmRef
     | GENERATOR ifExists? generatorRef
@@ -410,6 +412,7 @@ modelRef
     | REINGESTOR reingestorRef
     | REORDERER reordererRef
     | CORRELATOR correlatorRef
+    | JOIN joinRef
     | INFERENCER inferencerRef
     | WASM PROCESSOR wasmRef
     | GENERATOR generatorRef
@@ -439,6 +442,7 @@ describedModel
     | DEDUPLICATOR deduplicatorRef
     | REORDERER reordererRef
     | CORRELATOR correlatorRef
+    | JOIN joinRef
     | EMITTER emitterRef
     | WINDOW PROCESSOR windowRef
     | HASH MAP hashMapRef
@@ -472,6 +476,7 @@ member
     | JUNCTION junctionRef
     | DEDUPLICATOR deduplicatorRef
     | CORRELATOR correlatorRef
+    | JOIN joinRef
     | REORDERER reordererRef
     | WINDOW PROCESSOR windowRef
     | INFERENCER inferencerRef

@@ -18,6 +18,10 @@ defaults:
   - {name: PushedQuiesce, rule: quiesce, text: ON QUIESCE BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST, without: "`ON QUIESCE` and `MODE` of any other source"}
   - {name: SessionWidth, rule: sessionWidth, text: WIDTH 1d, without: "`WIDTH` behind `GAP`"}
   - {name: SessionLateness, rule: windowLateness, text: LATENESS 1m, without: "`LATENESS` behind `GAP`"}
+  - {name: MaxLag, rule: maxLag, text: MAX LAG 0s, without: "`MAX LAG` behind `MATCH LATEST`"}
+  - {name: AsofLateness, rule: windowLateness, text: LATENESS 1s, without: "`LATENESS` behind `MATCH ASOF`"}
+  - {name: WithinLateness, rule: windowLateness, text: LATENESS 1m, without: "`LATENESS` behind `MATCH WITHIN`"}
+  - {name: Idle, rule: idle, text: IDLE 10s, without: "`IDLE` of a join"}
   - {name: Flush, rule: flush, text: FLUSH IMMEDIATE, without: "`FLUSH`"}
   - {name: TableFlush, rule: flush, text: FLUSH EACH 10ms MAX BATCH SIZE 1MiB, without: "`FLUSH` of an emitter to a table"}
   - {name: MaxBatch, rule: maxBatch, text: WITH MAX BATCH 1000, without: "`WITH MAX BATCH`"}

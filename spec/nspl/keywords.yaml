@@ -46,7 +46,8 @@ added: [
   CURSOR, NEWER, NEXT, PAGE, STREAM,
   COMPRESSION, FOLDER, GZIP, LINES, NONE, PARQUET, PARTITION, SNAPPY, ZSTD,
   GRAPH, TRAFFIC, ERRORS, INSTANCE, PARTITIONS, PER, "NO",
-  DAY, WEEK, MONTH, YEAR
+  DAY, WEEK, MONTH, YEAR,
+  ASOF, BEFORE, IDLE, JOIN, LAG, MISSING, WITHIN
 ]
 
 # Words that have their own token for the grammar's sake and are no keywords.
@@ -159,6 +160,7 @@ slots:
   - {rule: reordererRef, is: name, words: a reorderer, kind: REORDERER}
   - {rule: windowRef, is: name, words: a window processor, kind: WINDOW_PROCESSOR}
   - {rule: correlatorRef, is: name, words: a correlator, kind: CORRELATOR}
+  - {rule: joinRef, is: name, words: a join, kind: JOIN}
   - {rule: inferencerRef, is: name, words: an inferencer, kind: INFERENCER}
   - {rule: wasmRef, is: name, words: a WASM processor, kind: WASM_PROCESSOR}
   - {rule: generatorRef, is: name, words: a generator, kind: GENERATOR}

@@ -434,6 +434,21 @@ structs:
       - {name: Waiting, type: u64, doc: "The rows that it has not passed on yet, those in its state aside."}
       - {name: Activity, type: "?Activity", doc: "For the topic TRAFFIC, of a step that runs on the node, and of a relay."}
       - {name: Late, type: u64, doc: The late rows of the partitions of a window. 0 for a window without partitions.}
+      - {name: Skipped, type: u64, doc: The rows that REQUIRED SKIP has dropped since its start.}
+      - {name: Join, type: "?JoinReading", doc: Of a join that runs on the node.}
+  - name: JoinReading
+    doc: How the partitions of a join stand on a cluster node.
+    fields:
+      - {name: Missing, type: u64, doc: Left rows without a partner.}
+      - {name: Late, type: u64, doc: Late rows of both sides.}
+      - {name: Waiting, type: u64, doc: Stored left rows.}
+      - {name: Keys, type: u64, doc: Those of its table.}
+      - {name: BufferRows, type: u64, doc: What is stored beside the newest row of each key of a table.}
+      - {name: BufferBytes, type: u64, doc: Likewise.}
+      - {name: Limit, type: u64, doc: The bytes above which it pauses sources; 0 for none.}
+      - {name: LeftTime, type: "?i64", doc: The earliest one of a partition that has one.}
+      - {name: RightTime, type: "?i64", doc: Likewise.}
+      - {name: WaitsFor, type: "[]string", doc: The ingestors that the stored left rows wait for.}
   - name: Wait
     doc: A batch that waits for its admission on another node, or for room on this one.
     fields:
@@ -654,6 +669,7 @@ structs:
       - {name: Stalled, type: string, doc: Why its state takes no rows; empty when it does.}
       - {name: Subscribed, type: u64, doc: "Of a relay: the batches in the fullest queue of a BLOCKING subscription."}
       - {name: Awaiting, type: u8, doc: "Of an ingestor: the percentage of the recent time in which its source has only waited for acknowledgements."}
+      - {name: PausedBy, type: "[]string", doc: The joins that pause an ingestor.}
   - name: TimeReading
     doc: The time of a task in one occupation.
     fields:

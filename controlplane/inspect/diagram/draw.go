@@ -45,13 +45,13 @@ func pictureOf(g *document.Graph) picture {
 		if part.Key == Relay(part.Name) {
 			add(part.Key, part.Branch, relay, "")
 		} else {
-			add(part.Key, part.Branch, step, strings.TrimSpace(part.Connector+" "+part.Kind))
+			add(part.Key, part.Branch, step, strings.TrimSpace(part.Connector+part.Match+" "+part.Kind))
 		}
 	}
 	for _, e := range g.Edges {
 		a := arrow{from: ids[e.From], to: ids[e.To]}
 		if e.Kind != document.EdgeKindRows {
-			a.label, a.dashed = string(e.Kind), e.Kind != document.EdgeKindLeft && e.Kind != document.EdgeKindRight
+			a.label, a.dashed = Label(e), e.Kind != document.EdgeKindLeft && e.Kind != document.EdgeKindRight
 		}
 		p.arrows = append(p.arrows, a)
 	}

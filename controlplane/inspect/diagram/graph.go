@@ -87,6 +87,12 @@ func partOf(graph *registry.Graph, m model.Model) document.Part {
 		if m.Emit != nil {
 			part.EmitEach = m.Emit.Each.Text
 		}
+		if m.Latest != nil {
+			part.LatestBy = m.Latest.Keys
+		}
+	case *model.Join:
+		within(m.Branching, m.Detached)
+		part.Match, _, _ = strings.Cut(grammar.RenderMatch(m.Match), " ")
 	case *model.Correlator:
 		within(m.Branching, m.Detached)
 	case *model.Inferencer:
@@ -135,7 +141,7 @@ func edgesOf(graph *registry.Graph, step model.Key) (edges []document.Edge) {
 			continue
 		}
 		edge := document.Edge{From: Key(relation.From), To: Key(relation.To), Kind: edgeKinds[relation.Kind]}
-		if relation.To.Kind == model.KindCorrelator && edge.Kind == document.EdgeKindRows {
+		if (relation.To.Kind == model.KindCorrelator || relation.To.Kind == model.KindJoin) && edge.Kind == document.EdgeKindRows {
 			if edge.Kind = document.EdgeKindRight; strings.HasPrefix(relation.Path, "left") {
 				edge.Kind = document.EdgeKindLeft
 			}
@@ -145,4 +151,12 @@ func edgesOf(graph *registry.Graph, step model.Key) (edges []document.Edge) {
 		}
 	}
 	return edges
+}
+
+// Label names what passes along an edge for people.
+func Label(e document.Edge) string {
+	if e.Kind == document.EdgeKindTimeout && e.From.Kind == model.KindJoin.Text() {
+		return "missing"
+	}
+	return string(e.Kind)
 }

@@ -10,6 +10,7 @@ import (
 	"nervix/controlplane/inspect/diagram"
 	"nervix/generated/document"
 	"nervix/generated/metric"
+	"nervix/generated/model"
 )
 
 const (
@@ -33,6 +34,12 @@ func (all parts) causes(graph *document.Graph) (list []document.Cause) {
 		p := all[graph.Parts[i].Key]
 		if p.waitsAt() != "" {
 			if cause := add(all.follow(p)); cause.Part != p.Key {
+				cause.Slows = append(cause.Slows, p.Key)
+			}
+		}
+		for _, name := range p.shown.PausedBy {
+			if join := all[diagram.Key(model.Key{Kind: model.KindJoin, Name: name})]; join != nil {
+				cause := add(join.cause(join.busiest, document.ReasonJoin, "its buffer is full, so it pauses the sources that are ahead"))
 				cause.Slows = append(cause.Slows, p.Key)
 			}
 		}
@@ -151,7 +158,7 @@ func (p *part) obstacle() (document.Cause, bool) {
 		switch a := p.activities[node]; {
 		case slices.Contains(a.Holds, metric.HoldMemoryPressure):
 			return p.cause(node, document.ReasonMemoryPressure, "it takes no records while node '%s' is short of memory", node), true
-		case len(a.Holds) > 0:
+		case slices.ContainsFunc(a.Holds, func(hold string) bool { return hold != metric.HoldJoin }): // there the join is the cause
 			return p.cause(node, document.ReasonPause, "it takes no records during a pause (%s)", strings.Join(a.Holds, ", ")), true
 		case a.Stalled != "":
 			return p.cause(node, document.ReasonMissingState, "%s", a.Stalled), true

@@ -114,6 +114,16 @@ func (p *part) add(node string, r *message.NodeReading) {
 		f.WaitingRows = new(uint64)
 	}
 	*f.WaitingRows += r.Waiting
+	f.SkippedRows += r.Skipped
+	if r.Join != nil {
+		j := cmp.Or(p.shown.Join, &document.JoinTraffic{})
+		j.MissingRows += r.Join.Missing
+		j.LateRows += r.Join.Late
+		j.BufferRows += r.Join.BufferRows
+		j.BufferBytes += r.Join.BufferBytes
+		j.WaitsFor = union(j.WaitsFor, r.Join.WaitsFor)
+		p.shown.Join = j
+	}
 	for _, edge := range r.Edges {
 		way, rows, bytes := 0, &f.RowsIn, &f.BytesIn
 		if edge.Sent {
@@ -128,6 +138,10 @@ func (p *part) add(node string, r *message.NodeReading) {
 	} else if r.Pressed {
 		p.activities[node] = &message.Activity{Holds: []string{metric.HoldMemoryPressure}}
 	}
+}
+
+func union(a, b []string) []string {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
 }
 
 // totalsOf reads an edge. A node of release 2 sends its whole flow.
@@ -160,7 +174,8 @@ func (p *part) conclude(answers Answers) {
 	var total []message.TimeReading
 	for _, node := range slices.Sorted(maps.Keys(p.activities)) {
 		a := p.activities[node]
-		p.shown.Held, p.shown.Awaiting = append(p.shown.Held, a.Holds...), max(p.shown.Awaiting, float64(a.Awaiting)/100)
+		p.shown.Held, p.shown.Awaiting = union(p.shown.Held, a.Holds), max(p.shown.Awaiting, float64(a.Awaiting)/100)
+		p.shown.PausedBy = union(p.shown.PausedBy, a.PausedBy)
 		if a.Connection != nil && (p.shown.Connection == nil || p.shown.Connection.Ready) {
 			p.shown.Connection = connectionOf(a.Connection)
 		}
@@ -172,7 +187,6 @@ func (p *part) conclude(answers Answers) {
 			p.shown.Recent, p.busiest = recent, node
 		}
 	}
-	p.shown.Held = slices.Compact(slices.Sorted(slices.Values(p.shown.Held)))
 	if total != nil {
 		p.shown.Times = timesOf(total, func(r message.TimeReading) float64 { return time.Duration(r.Total).Seconds() })
 	}

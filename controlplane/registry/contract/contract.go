@@ -93,6 +93,15 @@ type Window struct {
 	UntilEnd bool
 	// Groups are the values of GROUP BY.
 	Groups []*typing.Aggregate
+	// Latest is nil without LATEST BY.
+	Latest *Latest
+}
+
+// Latest is LATEST BY.
+type Latest struct {
+	Key []*typing.Column
+	// Delete is nil without DELETE WHEN.
+	Delete typing.Expression
 }
 
 // Inference runs a model over rows.
@@ -132,7 +141,19 @@ type Correlator struct {
 	Routes  []Route
 }
 
-// Side is one side of a correlator.
+// Join is the contract of a join. The Timeout of its left side is the relay of ON MISSING SEND TO.
+type Join struct {
+	Model       *model.Join
+	Left, Right Side
+	// LeftKey and RightKey are the operands of the equalities between the sides, in written order.
+	LeftKey, RightKey []typing.Expression
+	// Where has the other conditions of ON, and Delete that of DELETE WHEN. Both may be nil.
+	Where, Delete typing.Expression
+	Branch        *Branch
+	Routes        []Route
+}
+
+// Side is one side of a correlator or join.
 type Side struct {
 	Inputs  []Input
 	Collect *model.Collect

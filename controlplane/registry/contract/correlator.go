@@ -12,8 +12,8 @@ import (
 func (r *resolver) VisitCorrelator(m *model.Correlator) Contract {
 	resolved := &Correlator{Detached: m.Detached, Match: m.Match, MaxTime: m.MaxTime.Nanoseconds, Branch: r.branch(m.Branching)}
 	branch := m.Branching.Branch
-	left, leftShape := r.side("left", &m.Left, branch)
-	right, rightShape := r.side("right", &m.Right, branch)
+	left, leftShape := r.side("left", m.Left.Inputs, m.Left.Collect, branch)
+	right, rightShape := r.side("right", m.Right.Inputs, m.Right.Collect, branch)
 	r.disjoint(m)
 	states, known := r.states(m.States, []string{branch})
 	routes := setRouteForms(m.Routes)
@@ -46,9 +46,9 @@ func (r *resolver) VisitCorrelator(m *model.Correlator) Contract {
 	return resolved
 }
 
-func (r *resolver) side(path string, m *model.CorrelatorSide, branch string) ([]*Relay, *typing.Shape) {
-	relays, shape := r.sources(path+".inputs", m.Inputs, branch)
-	r.collect(path+".collect", m.Collect)
+func (r *resolver) side(path string, inputs []model.Input, collect *model.Collect, branch string) ([]*Relay, *typing.Shape) {
+	relays, shape := r.sources(path+".inputs", inputs, branch)
+	r.collect(path+".collect", collect)
 	return relays, shape
 }
 
@@ -68,23 +68,28 @@ func (r *resolver) disjoint(m *model.Correlator) {
 // timeout resolves the relay for rows without partner; nil for DROP.
 func (r *resolver) timeout(path string, m *model.CorrelatorSide, shape *typing.Shape, branch string) *Relay {
 	path += ".timeout"
-	switch action := m.Timeout.(type) {
-	case nil:
+	if m.Timeout == nil {
 		r.report.Add(path, &failure.MisplacedClause{Clause: "ON CORRELATION TIMEOUT", Requirement: "is required"})
-	case *model.TimeoutSend:
-		relay := r.relay(action.Relay)
-		if relay == nil {
-			return nil
-		}
-		r.sameBranch(path+".relay", relay, branch)
-		if !equalFields(shape, relay.Shape) {
-			r.report.Add(path+".relay", &failure.SchemaMismatch{
-				Subject: "relay '" + relay.Model.Name + "'", Target: "the rows of its side",
-				Reason: "rows without partner are sent as they are",
-			})
-		}
-		return relay
-	case *model.TimeoutDrop:
 	}
-	return nil
+	return r.unpaired(path, m.Timeout, shape, branch)
+}
+
+// unpaired resolves the relay of SEND TO, which takes the rows of a side as they are; nil for any other action.
+func (r *resolver) unpaired(path string, action model.TimeoutAction, shape *typing.Shape, branch string) *Relay {
+	send, is := action.(*model.TimeoutSend)
+	if !is {
+		return nil
+	}
+	relay := r.relay(send.Relay)
+	if relay == nil {
+		return nil
+	}
+	r.sameBranch(path+".relay", relay, branch)
+	if !equalFields(shape, relay.Shape) {
+		r.report.Add(path+".relay", &failure.SchemaMismatch{
+			Subject: "relay '" + relay.Model.Name + "'", Target: "the rows of its side",
+			Reason: "rows without partner are sent as they are",
+		})
+	}
+	return relay
 }

@@ -7,5 +7,5 @@
 // its violations and yields a typed contract, in which every expression is a typed tree. The
 // registry keeps only the violations; the planner lowers the contract. It never stores anything and
 // never compares two versions of a model. Main types: Contract with its variants Ingestor,
-// Processor, Generator, Correlator, Emitter and Static.
+// Processor, Generator, Correlator, Join, Emitter and Static.
 package contract

@@ -12,8 +12,8 @@ import (
 // frame is what surrounds the expressions of a node: the rows that they can read. A missing row
 // makes the scopes that would read it unavailable, whatever the clause is.
 type frame struct {
-	// failedInput is what error routes read in place of the input; nil where that is the input itself.
-	failedInput                                     *typing.Shape
+	// failedInput and failedRight are what error routes read in place of those rows; nil where they read the same.
+	failedInput, failedRight                        *typing.Shape
 	input, left, right, generated, branch, metadata *typing.Shape
 	// finished is the finished row of the route.
 	finished *typing.Shape
@@ -32,8 +32,8 @@ type frame struct {
 	headers bool
 	// groups are the fields of GROUP BY.
 	groups []string
-	// updating tells of a window with EMIT EACH.
-	updating bool
+	// updating tells of a window with EMIT EACH, and latest of one that also has LATEST BY.
+	updating, latest bool
 }
 
 // environment returns what expressions of a clause may use within a frame.
@@ -53,6 +53,7 @@ func (f *frame) environment(c *clause.Clause, library typing.Library) *typing.En
 	}
 	if c == clause.WindowSet {
 		env.Aggregates, env.Groups, env.Updating = f.environment(clause.AggregateArgument, library), f.groups, f.updating
+		env.Latest = f.latest
 	}
 	return env
 }

@@ -31,7 +31,7 @@ type form struct {
 	flush   model.Flush
 	flushed bool
 	failed  model.MessageError
-	// late tells that the error route gets late rows, which it must be able to read.
+	// late tells that the error route gets late rows or those without a key, which it must be able to read.
 	late    bool
 	ranking *model.Ranking
 }
@@ -153,7 +153,7 @@ func (r *resolver) route(m *form, branch string, around *frame, place func(*fram
 	}
 	resolved := Route{Relay: relay, Flush: m.flush, Construction: r.construct(m.constructionPath, &m.construction, where)}
 	resolved.Ranking = r.ranking(m.path, m.ranking, &resolved.Construction)
-	failed := frame{left: around.left, right: around.right, states: around.states}
+	failed := frame{left: around.left, right: cmp.Or(around.failedRight, around.right), states: around.states}
 	if where.set != clause.WindowSet || m.late {
 		// A row of a window has many inputs.
 		failed.input = cmp.Or(around.failedInput, around.input)

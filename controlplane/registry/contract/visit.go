@@ -7,6 +7,7 @@ type Visitor interface {
 	VisitProcessor(*Processor)
 	VisitGenerator(*Generator)
 	VisitCorrelator(*Correlator)
+	VisitJoin(*Join)
 	VisitEmitter(*Emitter)
 }
 
@@ -18,6 +19,7 @@ func (c *Ingestor) accept(v Visitor)   { v.VisitIngestor(c) }
 func (c *Processor) accept(v Visitor)  { v.VisitProcessor(c) }
 func (c *Generator) accept(v Visitor)  { v.VisitGenerator(c) }
 func (c *Correlator) accept(v Visitor) { v.VisitCorrelator(c) }
+func (c *Join) accept(v Visitor)       { v.VisitJoin(c) }
 func (c *Emitter) accept(v Visitor)    { v.VisitEmitter(c) }
 
 // OperationVisitor has a method for each variant of Operation, so that code which forgets one does not compile.

@@ -20,16 +20,18 @@ func (r *resolver) VisitWindowProcessor(m *model.WindowProcessor) Contract {
 	for i := range m.Routes {
 		route, path := &m.Routes[i], at("", "routes", i)
 		forms[i] = form{path: path, relay: route.Relay, construction: model.Construction{Set: route.Set, Where: route.Where}, constructionPath: path, failed: route.MessageError}
-		forms[i].late, forms[i].ranking = m.Alignment != nil || m.Session != nil, route.Ranking
+		forms[i].late, forms[i].ranking = m.Alignment != nil || m.Session != nil || m.Latest != nil, route.Ranking
 	}
 	before := r.report.Count()
 	resolved := r.processor(
 		&common{m.Detached, m.Inputs, m.Collect, m.Filter, m.Branching.Branch, m.States, forms},
 		func(f *frame) Operation {
-			f.updating = m.Emit != nil
+			f.updating = m.Emit != nil || m.Latest != nil
+			f.latest = m.Latest != nil
 			window := &Window{
 				Width: m.Width, Step: m.Step, Alignment: m.Alignment, Session: m.Session, Calendar: m.Calendar, Emit: m.Emit,
 				UntilEnd: m.All && m.Emit == nil || m.Alignment != nil && m.Alignment.LatenessAll, Groups: r.groups(m.Groups, f),
+				Latest: r.latest(m, f),
 			}
 			if m.Calendar != nil {
 				window.Width.Duration = &model.Duration{Nanoseconds: calendarDays[m.Calendar.Unit] * int64(24*time.Hour)}
@@ -127,22 +129,48 @@ func (r *resolver) released(path, clause string) {
 	}
 }
 
-// groups checks that GROUP BY names scalar fields of the input, each once, and lets the routes read them.
+// latest checks that LATEST BY has a key, and a window whose groups can be emitted again.
+func (r *resolver) latest(m *model.WindowProcessor, f *frame) *Latest {
+	if m.Latest == nil {
+		return nil
+	}
+	r.released("latest", "LATEST BY")
+	switch {
+	case !m.All:
+		r.report.Add("latest", &failure.MisplacedClause{Clause: "LATEST BY", Requirement: "needs WIDTH ALL, because a key has no time; for the newest value in each window, write GROUP BY and last(x)"})
+	case m.Emit == nil:
+		r.report.Add("latest", &failure.MisplacedClause{Clause: "LATEST BY", Requirement: "needs totals that update; add EMIT EACH 1s before the routes"})
+	case len(m.Latest.Keys) == 0:
+		r.report.Add("latest.keys", &failure.MissingPart{Part: "field"})
+	}
+	return &Latest{Key: r.keyFields("latest.keys", "LATEST BY", m.Latest.Keys, f), Delete: r.predicate("latest.delete", clause.LatestDelete, f, m.Latest.Delete)}
+}
+
+// groups lets the routes read the fields of GROUP BY.
 func (r *resolver) groups(names []string, f *frame) (values []*typing.Aggregate) {
-	env := r.environment(clause.AggregateArgument, f)
-	for i, name := range names {
-		path := at("", "groups", i)
-		switch column := typing.Check(r.report, env, path, &model.FieldReference{Scope: model.ScopeInput, Field: name}); {
-		case column == nil:
-		case slices.Contains(f.groups, name):
-			r.report.Add(path, &failure.DuplicateField{Name: name, Construct: "GROUP BY"})
-		case !typing.HasEquality(column.Facts().Type):
-			r.report.Add(path, &failure.UnsupportedType{Construct: "GROUP BY", Type: typing.TypeText(column.Facts().Type)})
-		default:
-			values, f.groups = append(values, typing.Grouped(column)), append(f.groups, name)
-		}
+	for _, column := range r.keyFields("groups", "GROUP BY", names, f) {
+		values = append(values, typing.Grouped(column))
+		f.groups = append(f.groups, f.input.Fields[column.Index].Name)
 	}
 	return values
+}
+
+// keyFields checks that a clause names scalar fields of the input, each once. Those at fault are left out.
+func (r *resolver) keyFields(list, construct string, names []string, f *frame) (columns []*typing.Column) {
+	env := r.environment(clause.AggregateArgument, f)
+	for i, name := range names {
+		path := at("", list, i)
+		switch column, known := typing.Check(r.report, env, path, &model.FieldReference{Scope: model.ScopeInput, Field: name}).(*typing.Column); {
+		case !known:
+		case slices.ContainsFunc(columns, func(earlier *typing.Column) bool { return earlier.Index == column.Index }):
+			r.report.Add(path, &failure.DuplicateField{Name: name, Construct: construct})
+		case !typing.HasEquality(column.Facts().Type):
+			r.report.Add(path, &failure.UnsupportedType{Construct: construct, Type: typing.TypeText(column.Facts().Type)})
+		default:
+			columns = append(columns, column)
+		}
+	}
+	return columns
 }
 
 // aggregated checks that every route reads an aggregate.

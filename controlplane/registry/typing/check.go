@@ -1,6 +1,7 @@
 package typing
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -37,6 +38,8 @@ type Environment struct {
 	Groups []string
 	// Updating tells of a window with EMIT EACH, which has versions and keeps no rows.
 	Updating bool
+	// Latest tells of LATEST BY. Such a window keeps rows after all, and a group may lose its last one.
+	Latest bool
 	// Headers tells that the rows come from a source that has headers.
 	Headers bool
 	// Library finds what the expression calls besides the built-ins; nil for nothing.
@@ -207,9 +210,19 @@ func (v *visitor) VisitFieldReference(e *model.FieldReference) Expression {
 	case undeclared:
 		v.report.Add(v.path, &failure.UnknownIdentifier{Name: e.Field, Suggestion: "input." + e.Field})
 	case unknown:
-		v.report.Add(v.path, &failure.UnknownIdentifier{Name: e.Field, Suggestion: view.suggest(e.Field)})
+		v.report.Add(v.path, &failure.UnknownIdentifier{Name: e.Field, Suggestion: cmp.Or(v.inPartner(e), view.suggest(e.Field))})
 	}
 	return nil
+}
+
+// inPartner returns how to read a bare name that only the right row of a join has; empty for any other.
+func (v *visitor) inPartner(e *model.FieldReference) string {
+	if right, readable := v.env.Scopes[model.ScopeRight]; readable && e.Scope == model.ScopeBare {
+		if _, outcome := right.read(e.Field); outcome == found {
+			return "right." + e.Field
+		}
+	}
+	return ""
 }
 
 // view finds the rows that a reference reads; nil after recording a violation.

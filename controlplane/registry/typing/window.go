@@ -38,6 +38,8 @@ func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression
 		result.Kind = wide
 	}
 	typed := &Aggregate{facts: facts{combine(called, result, arguments[:1])}, Function: kind, Argument: arguments[0]}
+	emptied := v.env.Latest && !slices.Contains(neverEmpty, kind)
+	typed.value.Nullable = typed.value.Nullable || emptied
 	switch called.ID {
 	case function.PercentileLinearHistogram:
 		histogram, ok := v.histogram(called, arguments)
@@ -47,6 +49,7 @@ func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression
 		return &Percentile{facts: typed.facts, Argument: arguments[0], Histogram: histogram}
 	case function.ArgMin, function.ArgMax, function.Corr, function.CovarSamp:
 		typed.value, typed.By = combine(called, result, arguments), arguments[1]
+		typed.value.Nullable = typed.value.Nullable || emptied
 	case function.Median:
 		typed.Percent = 50
 	case function.Percentile, function.ApproxPercentile:
@@ -75,7 +78,7 @@ var unbounded = map[function.ID]string{
 // fitsWindow reports whether the kind of the window can give an aggregate.
 func (v *visitor) fitsWindow(called *function.Function) bool {
 	switch advice, needsRows := unbounded[called.ID]; {
-	case v.env.Updating && needsRows:
+	case v.env.Updating && !v.env.Latest && needsRows:
 		v.report.Add(v.path, &failure.UnboundedAggregate{Function: called.Name, Advice: advice})
 	case !v.env.Updating && (called.ID == function.WindowVersion || called.ID == function.WindowClosed):
 		v.report.Add(v.path, &failure.UnsupportedFunctionContext{Function: called.Name, Context: "a window without EMIT EACH, whose results are all final"})

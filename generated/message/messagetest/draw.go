@@ -992,7 +992,40 @@ func DrawNodeReading(t *rapid.T, depth int) *message.NodeReading {
 		Activity: canonicaltest.Maybe(t, "Activity", depth > 0, func() *message.Activity {
 			return DrawActivity(t, depth-1)
 		}),
-		Late: rapid.Uint64().Draw(t, "Late"),
+		Late:    rapid.Uint64().Draw(t, "Late"),
+		Skipped: rapid.Uint64().Draw(t, "Skipped"),
+		Join: canonicaltest.Maybe(t, "Join", depth > 0, func() *message.JoinReading {
+			return DrawJoinReading(t, depth-1)
+		}),
+	}
+}
+
+// JoinReading draws values of any shape.
+func JoinReading() *rapid.Generator[*message.JoinReading] {
+	return rapid.Custom(func(t *rapid.T) *message.JoinReading {
+		return DrawJoinReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawJoinReading draws a value that nests freely for depth levels.
+func DrawJoinReading(t *rapid.T, depth int) *message.JoinReading {
+	return &message.JoinReading{
+		Missing:     rapid.Uint64().Draw(t, "Missing"),
+		Late:        rapid.Uint64().Draw(t, "Late"),
+		Waiting:     rapid.Uint64().Draw(t, "Waiting"),
+		Keys:        rapid.Uint64().Draw(t, "Keys"),
+		BufferRows:  rapid.Uint64().Draw(t, "BufferRows"),
+		BufferBytes: rapid.Uint64().Draw(t, "BufferBytes"),
+		Limit:       rapid.Uint64().Draw(t, "Limit"),
+		LeftTime: canonicaltest.Pointer(t, "LeftTime", true, func() int64 {
+			return rapid.Int64().Draw(t, "LeftTime")
+		}),
+		RightTime: canonicaltest.Pointer(t, "RightTime", true, func() int64 {
+			return rapid.Int64().Draw(t, "RightTime")
+		}),
+		WaitsFor: canonicaltest.List(t, "WaitsFor", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "WaitsFor")
+		}),
 	}
 }
 
@@ -1577,6 +1610,9 @@ func DrawActivity(t *rapid.T, depth int) *message.Activity {
 		Stalled:    canonicaltest.Text().Draw(t, "Stalled"),
 		Subscribed: rapid.Uint64().Draw(t, "Subscribed"),
 		Awaiting:   rapid.Uint8().Draw(t, "Awaiting"),
+		PausedBy: canonicaltest.List(t, "PausedBy", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "PausedBy")
+		}),
 	}
 }
 

@@ -721,6 +721,38 @@ struct NodeReading {
   # For the topic TRAFFIC, of a step that runs on the node, and of a relay.
   late @9 :UInt64;
   # The late rows of the partitions of a window. 0 for a window without partitions.
+  skipped @10 :UInt64;
+  # The rows that REQUIRED SKIP has dropped since its start.
+  join @11 :JoinReading;
+  # Of a join that runs on the node.
+}
+
+struct JoinReading {
+  # How the partitions of a join stand on a cluster node.
+  missing @0 :UInt64;
+  # Left rows without a partner.
+  late @1 :UInt64;
+  # Late rows of both sides.
+  waiting @2 :UInt64;
+  # Stored left rows.
+  keys @3 :UInt64;
+  # Those of its table.
+  bufferRows @4 :UInt64;
+  # What is stored beside the newest row of each key of a table.
+  bufferBytes @5 :UInt64;
+  # Likewise.
+  limit @6 :UInt64;
+  # The bytes above which it pauses sources; 0 for none.
+  leftTimePresent @7 :Bool;
+  # Whether leftTime has a value.
+  leftTime @8 :Int64;
+  # The earliest one of a partition that has one.
+  rightTimePresent @9 :Bool;
+  # Whether rightTime has a value.
+  rightTime @10 :Int64;
+  # Likewise.
+  waitsFor @11 :List(Text);
+  # The ingestors that the stored left rows wait for.
 }
 
 struct Wait {
@@ -1098,6 +1130,8 @@ struct Activity {
   awaiting @8 :UInt8;
   # Of an ingestor: the percentage of the recent time in which its source has only waited for
   # acknowledgements.
+  pausedBy @9 :List(Text);
+  # The joins that pause an ingestor.
 }
 
 struct TimeReading {

@@ -37,7 +37,7 @@ func Reference() *rapid.Generator[*model.Reference] {
 // DrawReference draws a value that nests freely for depth levels.
 func DrawReference(t *rapid.T, _ int) *model.Reference {
 	return &model.Reference{
-		Kind: model.Kind(rapid.Uint8Range(0, 25).Draw(t, "Kind")),
+		Kind: model.Kind(rapid.Uint8Range(0, 26).Draw(t, "Kind")),
 		Name: canonicaltest.Text().Draw(t, "Name"),
 		Role: canonicaltest.Text().Draw(t, "Role"),
 		Path: canonicaltest.Text().Draw(t, "Path"),
@@ -1432,7 +1432,7 @@ func Key() *rapid.Generator[*model.Key] {
 // DrawKey draws a value that nests freely for depth levels.
 func DrawKey(t *rapid.T, _ int) *model.Key {
 	return &model.Key{
-		Kind: model.Kind(rapid.Uint8Range(0, 25).Draw(t, "Kind")),
+		Kind: model.Kind(rapid.Uint8Range(0, 26).Draw(t, "Kind")),
 		Name: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
 	}
 }
@@ -1642,6 +1642,25 @@ func DrawWindowEmit(t *rapid.T, depth int) *model.WindowEmit {
 	}
 }
 
+// WindowLatest draws values of any shape.
+func WindowLatest() *rapid.Generator[*model.WindowLatest] {
+	return rapid.Custom(func(t *rapid.T) *model.WindowLatest {
+		return DrawWindowLatest(t, canonicaltest.Depth)
+	})
+}
+
+// DrawWindowLatest draws a value that nests freely for depth levels.
+func DrawWindowLatest(t *rapid.T, depth int) *model.WindowLatest {
+	return &model.WindowLatest{
+		Keys: canonicaltest.List(t, "Keys", 1, 3, func() string {
+			return rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Keys")
+		}),
+		Delete: canonicaltest.Maybe(t, "Delete", depth > 0, func() model.Expression {
+			return DrawExpression(t, depth-1)
+		}),
+	}
+}
+
 // RankingKey draws values of any shape.
 func RankingKey() *rapid.Generator[*model.RankingKey] {
 	return rapid.Custom(func(t *rapid.T) *model.RankingKey {
@@ -1745,6 +1764,9 @@ func DrawWindowProcessor(t *rapid.T, depth int) *model.WindowProcessor {
 		Emit: canonicaltest.Maybe(t, "Emit", depth > 0, func() *model.WindowEmit {
 			return DrawWindowEmit(t, depth-1)
 		}),
+		Latest: canonicaltest.Maybe(t, "Latest", depth > 0, func() *model.WindowLatest {
+			return DrawWindowLatest(t, depth-1)
+		}),
 	}
 }
 
@@ -1815,6 +1837,135 @@ func DrawCorrelator(t *rapid.T, depth int) *model.Correlator {
 		}),
 		Routes: canonicaltest.List(t, "Routes", 1, max(1, min(3, depth)), func() model.SetRoute {
 			return *DrawSetRoute(t, depth-1)
+		}),
+	}
+}
+
+// JoinSide draws values of any shape.
+func JoinSide() *rapid.Generator[*model.JoinSide] {
+	return rapid.Custom(func(t *rapid.T) *model.JoinSide {
+		return DrawJoinSide(t, canonicaltest.Depth)
+	})
+}
+
+// DrawJoinSide draws a value that nests freely for depth levels.
+func DrawJoinSide(t *rapid.T, depth int) *model.JoinSide {
+	return &model.JoinSide{
+		Inputs: canonicaltest.List(t, "Inputs", 1, max(1, min(3, depth)), func() model.Input {
+			return *DrawInput(t, depth-1)
+		}),
+		Collect: canonicaltest.Maybe(t, "Collect", depth > 0, func() *model.Collect {
+			return DrawCollect(t, depth-1)
+		}),
+	}
+}
+
+// JoinTiming draws values of any shape.
+func JoinTiming() *rapid.Generator[*model.JoinTiming] {
+	return rapid.Custom(func(t *rapid.T) *model.JoinTiming {
+		return DrawJoinTiming(t, canonicaltest.Depth)
+	})
+}
+
+// DrawJoinTiming draws a value that nests freely for depth levels.
+func DrawJoinTiming(t *rapid.T, depth int) *model.JoinTiming {
+	return &model.JoinTiming{
+		Lateness: *DrawDuration(t, depth-1),
+		Idle:     *DrawDuration(t, depth-1),
+	}
+}
+
+// JoinTable draws values of any shape.
+func JoinTable() *rapid.Generator[*model.JoinTable] {
+	return rapid.Custom(func(t *rapid.T) *model.JoinTable {
+		return DrawJoinTable(t, canonicaltest.Depth)
+	})
+}
+
+// DrawJoinTable draws a value that nests freely for depth levels.
+func DrawJoinTable(t *rapid.T, depth int) *model.JoinTable {
+	return &model.JoinTable{
+		Delete: canonicaltest.Maybe(t, "Delete", depth > 0, func() model.Expression {
+			return DrawExpression(t, depth-1)
+		}),
+		TTL: canonicaltest.Maybe(t, "TTL", depth > 0, func() *model.Duration {
+			return DrawDuration(t, depth-1)
+		}),
+	}
+}
+
+// MatchLatest draws values of any shape.
+func MatchLatest() *rapid.Generator[*model.MatchLatest] {
+	return rapid.Custom(func(t *rapid.T) *model.MatchLatest {
+		return DrawMatchLatest(t, canonicaltest.Depth)
+	})
+}
+
+// DrawMatchLatest draws a value that nests freely for depth levels.
+func DrawMatchLatest(t *rapid.T, depth int) *model.MatchLatest {
+	return &model.MatchLatest{
+		MaxLag: *DrawDuration(t, depth-1),
+		Table:  *DrawJoinTable(t, depth-1),
+	}
+}
+
+// MatchAsof draws values of any shape.
+func MatchAsof() *rapid.Generator[*model.MatchAsof] {
+	return rapid.Custom(func(t *rapid.T) *model.MatchAsof {
+		return DrawMatchAsof(t, canonicaltest.Depth)
+	})
+}
+
+// DrawMatchAsof draws a value that nests freely for depth levels.
+func DrawMatchAsof(t *rapid.T, depth int) *model.MatchAsof {
+	return &model.MatchAsof{
+		Timing: *DrawJoinTiming(t, depth-1),
+		Table:  *DrawJoinTable(t, depth-1),
+	}
+}
+
+// MatchWithin draws values of any shape.
+func MatchWithin() *rapid.Generator[*model.MatchWithin] {
+	return rapid.Custom(func(t *rapid.T) *model.MatchWithin {
+		return DrawMatchWithin(t, canonicaltest.Depth)
+	})
+}
+
+// DrawMatchWithin draws a value that nests freely for depth levels.
+func DrawMatchWithin(t *rapid.T, depth int) *model.MatchWithin {
+	return &model.MatchWithin{
+		Before: canonicaltest.Maybe(t, "Before", depth > 0, func() *model.Duration {
+			return DrawDuration(t, depth-1)
+		}),
+		After: canonicaltest.Maybe(t, "After", depth > 0, func() *model.Duration {
+			return DrawDuration(t, depth-1)
+		}),
+		Timing: *DrawJoinTiming(t, depth-1),
+	}
+}
+
+// Join draws values of any shape.
+func Join() *rapid.Generator[*model.Join] {
+	return rapid.Custom(func(t *rapid.T) *model.Join {
+		return DrawJoin(t, canonicaltest.Depth)
+	})
+}
+
+// DrawJoin draws a value that nests freely for depth levels.
+func DrawJoin(t *rapid.T, depth int) *model.Join {
+	return &model.Join{
+		Name:      rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+		Detached:  rapid.Bool().Draw(t, "Detached"),
+		Left:      *DrawJoinSide(t, depth-1),
+		Right:     *DrawJoinSide(t, depth-1),
+		Condition: DrawExpression(t, depth-1),
+		Match:     DrawJoinMatch(t, depth-1),
+		Missing: canonicaltest.Maybe(t, "Missing", depth > 0, func() model.TimeoutAction {
+			return DrawTimeoutAction(t, depth-1)
+		}),
+		Branching: *DrawBranching(t, depth-1),
+		Routes: canonicaltest.List(t, "Routes", 1, max(1, min(3, depth)), func() model.Route {
+			return *DrawRoute(t, depth-1)
 		}),
 	}
 }
@@ -3410,7 +3561,7 @@ func Model() *rapid.Generator[model.Model] {
 
 // DrawModel draws a value that nests freely for depth levels.
 func DrawModel(t *rapid.T, depth int) model.Model {
-	variants := 25
+	variants := 26
 	if depth <= 0 {
 		variants = 4
 	}
@@ -3458,10 +3609,12 @@ func DrawModel(t *rapid.T, depth int) model.Model {
 	case 20:
 		return DrawWASMProcessor(t, depth-1)
 	case 21:
-		return DrawGenerator(t, depth-1)
+		return DrawJoin(t, depth-1)
 	case 22:
-		return DrawWindowProcessor(t, depth-1)
+		return DrawGenerator(t, depth-1)
 	case 23:
+		return DrawWindowProcessor(t, depth-1)
+	case 24:
 		return DrawCorrelator(t, depth-1)
 	default:
 		return DrawEmitter(t, depth-1)
@@ -3483,6 +3636,29 @@ func DrawTimeoutAction(t *rapid.T, depth int) model.TimeoutAction {
 		return DrawTimeoutDrop(t, depth-1)
 	default:
 		return DrawTimeoutSend(t, depth-1)
+	}
+}
+
+// JoinMatch draws values of any shape.
+func JoinMatch() *rapid.Generator[model.JoinMatch] {
+	return rapid.Custom(func(t *rapid.T) model.JoinMatch {
+		return DrawJoinMatch(t, canonicaltest.Depth)
+	})
+}
+
+// DrawJoinMatch draws a value that nests freely for depth levels.
+func DrawJoinMatch(t *rapid.T, depth int) model.JoinMatch {
+	variants := 3
+	if depth <= 0 {
+		variants = 1
+	}
+	switch rapid.IntRange(0, variants-1).Draw(t, "JoinMatch") {
+	case 0:
+		return DrawMatchLatest(t, depth-1)
+	case 1:
+		return DrawMatchAsof(t, depth-1)
+	default:
+		return DrawMatchWithin(t, depth-1)
 	}
 }
 
@@ -3755,6 +3931,8 @@ func ModelOf(kind model.Kind) *rapid.Generator[model.Model] {
 			return DrawEmitter(t, canonicaltest.Depth-1)
 		case model.KindPlacement:
 			return DrawPlacement(t, canonicaltest.Depth-1)
+		case model.KindJoin:
+			return DrawJoin(t, canonicaltest.Depth-1)
 		}
 		return DrawModel(t, canonicaltest.Depth)
 	})

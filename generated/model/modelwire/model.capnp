@@ -48,7 +48,7 @@ enum Scope {
   left @5;
   # The left row of a correlation.
   right @6;
-  # The right row of a correlation.
+  # The right row of a correlation or a join.
   metadata @7;
   # Source metadata such as a Kafka offset.
   partialOutput @8;
@@ -158,6 +158,8 @@ enum Kind {
   # A sink.
   placement @25;
   # A rule about where nodes run.
+  join @26;
+  # Enrichment of the rows of one side with those of another.
 }
 
 enum ErrorAction {
@@ -1163,7 +1165,7 @@ struct SendError {
 }
 
 struct Route {
-  # One TO of a junction, deduplicator, reorderer or inferencer.
+  # One TO of a junction, deduplicator, reorderer, join or inferencer.
   relay @0 :Text;
   # The target relay.
   construction @1 :Construction;
@@ -1328,7 +1330,16 @@ struct WindowEmit {
   each @0 :Duration;
   # The longest time from a change of a group to its row.
   ttl @1 :Duration;
-  # WIDTH ALL forgets a group that has had no row for so long; never when absent.
+  # WIDTH ALL forgets a group that has had no row for so long, or with LATEST BY a key; never when
+  # absent.
+}
+
+struct WindowLatest {
+  # LATEST BY: the window keeps the newest row of each key, and aggregates those.
+  keys @0 :List(Text);
+  # Fields of the input.
+  delete @1 :Expression;
+  # DELETE WHEN: a row for which it is true removes its key.
 }
 
 struct RankingKey {
@@ -1401,6 +1412,8 @@ struct WindowProcessor {
   # Present for a calendar window; Alignment then holds its lateness.
   emit @15 :WindowEmit;
   # Absent for a window that emits only when it closes.
+  latest @16 :WindowLatest;
+  # Absent for a window in which every row counts.
 }
 
 struct TimeoutDrop {
@@ -1444,6 +1457,78 @@ struct Correlator {
   states @8 :List(StateDependency);
   # Dependencies in written order.
   routes @9 :List(SetRoute);
+  # At least one.
+}
+
+struct JoinSide {
+  # FROM or WITH of a join.
+  inputs @0 :List(Input);
+  # At least one.
+  collect @1 :Collect;
+  # Input collection.
+}
+
+struct JoinTiming {
+  # How a join follows the event time of its sides.
+  lateness @0 :Duration;
+  # How far the time of a side must have passed a row.
+  idle @1 :Duration;
+  # After so long without a record the time of a source moves on by itself.
+}
+
+struct JoinTable {
+  # How the keys of a right side disappear.
+  delete @0 :Expression;
+  # DELETE WHEN: a right row for which it is true removes its key.
+  ttl @1 :Duration;
+  # A left row matches no version that is so much older; any when absent.
+}
+
+struct MatchLatest {
+  # The partner is the current row of the key.
+  maxLag @0 :Duration;
+  # How far the table may be behind the arrival of a left row.
+  table @1 :JoinTable;
+  # The right side.
+}
+
+struct MatchAsof {
+  # The partner is the last row of the key that is not dated after the left row.
+  timing @0 :JoinTiming;
+  # The times of the sides.
+  table @1 :JoinTable;
+  # The right side.
+}
+
+struct MatchWithin {
+  # The partners are all rows of the key in a span around the time of the left row.
+  before @0 :Duration;
+  # How much earlier a partner may be; 0 when absent.
+  after @1 :Duration;
+  # How much later it may be; 0 when absent.
+  timing @2 :JoinTiming;
+  # The times of the sides.
+}
+
+struct Join {
+  # Gives each row of the left side its partners of the right side.
+  name @0 :Text;
+  # Name in the domain.
+  detached @1 :Bool;
+  # DETACHED instead of ATTACHED.
+  left @2 :JoinSide;
+  # FROM.
+  right @3 :JoinSide;
+  # WITH.
+  condition @4 :Expression;
+  # ON: its equalities between the sides are the key.
+  match @5 :JoinMatch;
+  # Which rows of the key are partners.
+  missing @6 :TimeoutAction;
+  # ON MISSING; absent for NULL, which gives the routes a partner of nulls.
+  branching @7 :Branching;
+  # Branch of all inputs and outputs.
+  routes @8 :List(Route);
   # At least one.
 }
 
@@ -2411,6 +2496,7 @@ struct Model {
     wasmProcessor @23 :WASMProcessor;
     emitter @24 :Emitter;
     placement @25 :Placement;
+    join @26 :Join;
   }
 }
 
@@ -2421,6 +2507,17 @@ struct TimeoutAction {
     # Refused where a value is required.
     timeoutDrop @1 :TimeoutDrop;
     timeoutSend @2 :TimeoutSend;
+  }
+}
+
+struct JoinMatch {
+  # MATCH of a join.
+  union {
+    none @0 :Void;
+    # Refused where a value is required.
+    matchLatest @1 :MatchLatest;
+    matchAsof @2 :MatchAsof;
+    matchWithin @3 :MatchWithin;
   }
 }
 

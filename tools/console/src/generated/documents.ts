@@ -9,11 +9,11 @@ export type EdgeKind =
   | 'rows'
   /** The records of an error policy. */
   | 'error'
-  /** The rows of a correlator that found no partner. */
+  /** The rows of a correlator or join that found no partner. */
   | 'timeout'
   /** Reads of materialized state. They are not counted. */
   | 'state'
-  /** The left input of a correlator. */
+  /** The left input of a correlator or join. */
   | 'left'
   /** Its right input. */
   | 'right';
@@ -50,7 +50,9 @@ export type Reason =
   /** The batches of the relay wait on their way between two nodes. */
   | 'network'
   /** Its node does not answer or runs a release that measures no times, or the waits form a cycle. */
-  | 'unknown';
+  | 'unknown'
+  /** The buffer of the join is full, so it pauses the sources that are ahead. */
+  | 'join';
 
 /** What a node is to the consensus. */
 export type Role =
@@ -125,6 +127,10 @@ export interface Part extends Key {
   on_quiesce?: OnQuiesce;
   /** The interval of a window processor with EMIT EACH, whose retained rows are its groups. */
   emit_each?: string;
+  /** The key of a window processor with LATEST BY, which retains the newest row of each key instead. */
+  latest_by?: string[];
+  /** Of a join: LATEST, ASOF or WITHIN. */
+  match?: string;
   /** Of a relay. */
   schema?: string;
   /** Of a relay: the batches that each consumer may queue for each concrete branch. */
@@ -215,10 +221,28 @@ export interface PartTraffic extends Key {
   recent: Times | null;
   /** Null until a source or sink has tried. */
   connection: Connection | null;
-  /** What keeps records out of an ingestor: entity_pause, domain_pause, handoff or memory_pressure. */
+  /** What keeps records out of an ingestor: entity_pause, domain_pause, handoff, memory_pressure or join. */
   held: string[];
   /** The share of about the last second in which the source of an ingestor took no records because it waited for acknowledgements. */
   awaiting?: number;
+  /** The joins that pause an ingestor. */
+  paused_by?: string[];
+  /** Of a join that runs. */
+  join?: JoinTraffic;
+}
+
+/** How a join stands on all nodes that answered. */
+export interface JoinTraffic {
+  /** Left rows that went to ON MISSING. */
+  missing_rows: number;
+  /** Rows that came behind its horizon. */
+  late_rows: number;
+  /** Stored rows, without the newest one of each key of its table. */
+  buffer_rows: number;
+  /** Their size. */
+  buffer_bytes: number;
+  /** The ingestors that the stored left rows wait for. */
+  waits_for: string[];
 }
 
 /** The counters and levels of a part on all nodes that answered. */
@@ -239,6 +263,8 @@ export interface Figures {
   waiting_rows: number | null;
   /** Rows in its state, also those of a materialized relay. */
   retained_rows: number;
+  /** Rows that REQUIRED SKIP has dropped since the step started. */
+  skipped_rows?: number;
 }
 
 /** The batches that wait for one consumer of a relay. */
@@ -573,6 +599,8 @@ export interface Report {
   incomplete?: RetainedRows[];
   /** Groups of EMIT EACH in which a new aggregate counts from the change on. */
   partial?: RetainedRows[];
+  /** The joins and windows whose table lacks the rows that its sources have already sent. */
+  empty_tables?: Key[];
   /** In order. */
   operations: Operation[];
   /** In order. */

@@ -1,0 +1,86 @@
+package planner
+
+import (
+	"slices"
+	"strings"
+
+	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/contract"
+	"nervix/generated/model"
+	"nervix/generated/revision"
+)
+
+// join plans a processor whose inputs are those of both sides. Its stored rows outlive every change but one of the key or the kind of MATCH.
+func (t *tables) join(m *contract.Join) (*revision.Processor, *revision.StateMeaning) {
+	right := m.Right.Inputs[0].Relay.Model.Schema
+	operation := &revision.Join{
+		Right: uint32(len(m.Left.Inputs)), RightSchema: t.schema(right), LeftKey: t.values(m.LeftKey), RightKey: t.values(m.RightKey),
+		Where: t.filter(m.Where), Delete: t.filter(m.Delete), KeepsMissing: m.Model.Missing == nil, MissingRelay: t.timeout(&m.Left),
+	}
+	operation.Match = model.VisitJoinMatch[revision.JoinMatch](m.Model.Match, matchLowering{operation})
+	lowered := &revision.Processor{
+		Detached: m.Model.Detached, Schema: t.schema(m.Left.Inputs[0].Relay.Model.Schema), Operation: operation,
+		Inputs: append(t.inputs(m.Left.Inputs, m.Left.Collect), t.inputs(m.Right.Inputs, m.Right.Collect)...),
+	}
+	for i := range m.Routes {
+		lowered.Routes = append(lowered.Routes, t.route(&m.Routes[i], nil))
+	}
+	equalities := make([]string, len(m.LeftKey))
+	for i := range equalities {
+		equalities[i] = structure(m.LeftKey[i]) + " = " + structure(m.RightKey[i])
+	}
+	return lowered, t.stateOf(&contract.Processor{Branch: m.Branch, Inputs: m.Left.Inputs}, []string{
+		"JOIN " + operation.Match.String() + " ON " + strings.Join(equalities, ", "), "RIGHT FROM " + columns(find[*model.Schema](t, model.KindSchema, right)),
+	})
+}
+
+// matchLowering fills in the spans of a join.
+type matchLowering struct{ *revision.Join }
+
+func (l matchLowering) VisitMatchLatest(m *model.MatchLatest) revision.JoinMatch {
+	l.MaxLag, l.TTL = m.MaxLag.Nanoseconds, orZero(m.Table.TTL)
+	return revision.JoinMatchLatest
+}
+
+func (l matchLowering) VisitMatchAsof(m *model.MatchAsof) revision.JoinMatch {
+	l.Lateness, l.Idle = m.Timing.Lateness.Nanoseconds, m.Timing.Idle.Nanoseconds
+	l.TTL = orZero(m.Table.TTL)
+	return revision.JoinMatchAsof
+}
+
+func (l matchLowering) VisitMatchWithin(m *model.MatchWithin) revision.JoinMatch {
+	l.Lateness, l.Idle = m.Timing.Lateness.Nanoseconds, m.Timing.Idle.Nanoseconds
+	l.Before, l.After = orZero(m.Before), orZero(m.After)
+	return revision.JoinMatchWithin
+}
+
+func orZero(span *model.Duration) int64 {
+	if span == nil {
+		return 0
+	}
+	return span.Nanoseconds
+}
+
+// EmptyTable tells what EmptyTables means for a step.
+const EmptyTable = "a relay has no history, so its table is empty until its sources send their rows again"
+
+// EmptyTables lists the joins and windows whose table begins anew with a change, behind an ingestor that was there before.
+func EmptyTables(before, after *registry.Graph) (keys []model.Key) {
+	existed := func(key model.Key) bool {
+		_, is := before.Find(key)
+		return is
+	}
+	for _, m := range after.Models() {
+		key, table := m.ModelKey(), registry.TableInputs(m)
+		if table == nil {
+			continue
+		}
+		if _, continues := Continues(before, after, key); continues && existed(key) {
+			continue
+		}
+		if slices.ContainsFunc(after.Upstream(registry.Relays(table)...), func(step model.Key) bool { return step.Kind == model.KindIngestor && existed(step) }) {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
