@@ -32,8 +32,10 @@ type Builder struct {
 	planned *revision.Node
 	input   *revision.Schema
 	key     *revision.Schema
-	// left and right are the rows of a correlator, which has no other input.
+	// left and right are the rows of a correlator, which has no other input. A join has input and right.
 	left, right *revision.Schema
+	// failsSides tells that a row may fail without its partner, so that an error record finds nulls on either side.
+	failsSides bool
 	// Metadata describes the records' positions at the source; nil when the source has none.
 	Metadata *revision.Schema
 	// State describes the materialized states; nil when there are none.
@@ -200,6 +202,9 @@ func (b *Builder) ErrorRoute(policy *revision.ErrorPolicy, target string, schema
 	}
 	send, shape := b.route(policy.Relay, policyFlush, b.env.Clock)
 	route.send, send.partial = send, nullableSchema(partial)
+	if b.failsSides {
+		schemas.Input, schemas.Right = nullableSchema(schemas.Input), nullableSchema(schemas.Right)
+	}
 	route.send.construct = b.Construction(policy.Construction, program.Schemas{
 		Input: schemas.Input, Left: schemas.Left, Right: schemas.Right, Branch: schemas.Branch, State: schemas.State,
 		Error: errorSchema, PartialOutput: send.partial,
@@ -208,7 +213,7 @@ func (b *Builder) ErrorRoute(policy *revision.ErrorPolicy, target string, schema
 	return route
 }
 
-// nullableSchema is the shape of an unfinished output.
+// nullableSchema is the shape of a row that may be unfinished or missing.
 func nullableSchema(schema *revision.Schema) *revision.Schema {
 	copied := &revision.Schema{Fields: append([]revision.Field(nil), schema.Fields...)}
 	for i := range copied.Fields {

@@ -111,6 +111,9 @@ func failedRows(r *operator.Rows, result *program.Result) []FailedRow {
 			Row: rowError.Row, Code: rowError.Code(), Operation: rowError.Operation.String(), Index: rowError.Index,
 			Fields: rowError.Fields, Cause: rowError.Failure, Share: r.Acks.Remove(int(rowError.Row)),
 		}
+		if code := rowError.Failure.Code(); code == failure.CodeLateRow {
+			failed[i].Code = string(code)
+		}
 	}
 	return failed
 }

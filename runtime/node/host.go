@@ -28,7 +28,7 @@ func (h *Host) task() *Task { return (*Task)(h) }
 // Env implements operator.Host. That of an ingestor or an emitter never changes, so any goroutine may ask for it.
 func (h *Host) Env() *operator.Environment { return h.env }
 
-// Identity returns that of the declared step, which its partitions share.
+// Identity implements operator.Host.
 func (h *Host) Identity() revision.Identity { return h.identity }
 
 // Clock implements operator.Host.

@@ -1,10 +1,11 @@
 package node
 
 import (
-	"errors"
-
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/node/join"
 	"nervix/runtime/node/operator"
+	"nervix/runtime/program"
 )
 
 func (sideRelays) VisitJoin(plan *revision.Join) []uint32 {
@@ -15,9 +16,23 @@ func (sideRelays) VisitJoin(plan *revision.Join) []uint32 {
 }
 
 func (b *processorBuilder) VisitJoin(plan *revision.Join) operator.Transform {
+	schemas := program.Schemas{Input: b.input, Right: b.env.Schema(plan.RightSchema), Branch: b.key}
+	leftInputs := len(b.Inputs(b.plan.Inputs[:plan.Right], b.plan.Detached, b.env.Clock))
+	b.input, b.right = schemas.Right, schemas.Right // the WHERE of an input reads its own rows
+	b.Inputs(b.plan.Inputs[plan.Right:], b.plan.Detached, b.env.Clock)
+	b.input, b.failsSides = schemas.Input, true
 	b.task.needs = needsOf{}.VisitJoin(plan)
-	b.Fault(errors.ErrUnsupported)
-	return nil
+	if plan.Match != revision.JoinMatchWithin {
+		b.task.positions = []ack.Position{}
+	}
+	routed := schemas
+	if plan.KeepsMissing {
+		routed.Right = nullableSchema(schemas.Right)
+	}
+	return join.New(b.Host(), b, plan, leftInputs, schemas, routed)
 }
 
-func (r restorers) VisitJoin(*revision.Join) operator.RestoredTransform { return nil }
+func (r restorers) VisitJoin(plan *revision.Join) operator.RestoredTransform {
+	schemas := r.revision.Schemas
+	return join.Restore(plan, &schemas[r.planned.Plan.(*revision.Processor).Schema], &schemas[plan.RightSchema])
+}

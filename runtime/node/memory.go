@@ -18,7 +18,7 @@ type accounts struct {
 	state *budget.Account
 	// scratch is what expressions and jaq programs hold while they run.
 	scratch *budget.Account
-	// oversized is what refuseOversized has let in since the accounts were brought up to date.
+	// oversized is what RefuseOversized has let in since the accounts were brought up to date.
 	oversized int64
 }
 

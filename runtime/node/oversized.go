@@ -20,9 +20,9 @@ const (
 
 var errOversized = &failure.InvalidArgument{Operation: "row", Reason: "the values to keep are far larger than the row, and the memory for such values is used up"}
 
-// refuseOversized returns nil when the node has room to keep computed values. Otherwise it returns a result in which
+// RefuseOversized returns nil when the node has room to keep computed values. Otherwise it returns a result in which
 // every row fails. The shares of the memory are small because saving state copies it several times.
-func (h *Host) refuseOversized(r *operator.Rows, kept []arrow.Array, operation program.Operation) *program.Result {
+func (h *Host) RefuseOversized(r *operator.Rows, kept []arrow.Array, operation program.Operation) *program.Result {
 	bytes, memory := columnar.Bytes(kept), h.env.Budget
 	if usual := int64(r.Count()) * oversizedRow; bytes <= usual || memory == nil || bytes <= usual+oversizedFactor*columnar.Bytes(r.Frame.Input) {
 		return nil
@@ -54,7 +54,7 @@ func (h *Host) keepValues(ctx context.Context, r *operator.Rows, values *program
 		}
 		return result, false
 	}
-	if refused := h.refuseOversized(r, result.Columns, operation); refused != nil {
+	if refused := h.RefuseOversized(r, result.Columns, operation); refused != nil {
 		result = *refused
 	}
 	h.FailRoutes(ctx, r, &result)
@@ -63,7 +63,7 @@ func (h *Host) keepValues(ctx context.Context, r *operator.Rows, values *program
 
 // failOversized fails the rows of a route that has no room to keep their values, and reports whether it did.
 func (o *output) failOversized(ctx context.Context, r *operator.Rows, kept []arrow.Array) bool {
-	refused := o.task.host.refuseOversized(r, kept, program.OperationSet)
+	refused := o.task.host.RefuseOversized(r, kept, program.OperationSet)
 	if refused != nil {
 		o.failed.Apply(ctx, r, failedRows(r, refused), nil)
 	}

@@ -216,8 +216,8 @@ func (r *Restoring) State(wentBack bool) *State {
 		divideResults(r.writeAhead.outbox, r.part, r.branch)
 	}
 	transform := r.transform.Finish(r.cited)
-	if w, is := transform.(stoppedWindows); is && r.part.Number >= r.savedAmong {
-		w.windows.Late = 0 // the first heir goes on with the count
+	if counting, is := transform.(interface{ LeaveCounts() }); is && r.part.Number >= r.savedAmong {
+		counting.LeaveCounts() // the first heir goes on with them
 	}
 	return &State{transform, r.writeAhead, r.name, r.branch}
 }

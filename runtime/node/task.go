@@ -70,6 +70,8 @@ type Task struct {
 	staging, persisting, taking bool
 	persistBytes                int64 // bytes of the results of that change
 	postponed                   []postponed
+	// positions is the memory of Rows.Positions; nil unless the transform reads them.
+	positions []ack.Position
 	// results knows the stored results that are on their way, if the task expects them to wait for a clock.
 	results ack.Window
 

@@ -70,7 +70,8 @@ func (w *windowProcessor) Adopt(next operator.Transform) {
 // stoppedWindows is the state of a window processor that does not run.
 type stoppedWindows struct{ windows *window.Set }
 
-func (k stoppedWindows) Discard() { k.windows.Discard() }
+func (k stoppedWindows) Discard()     { k.windows.Discard() }
+func (k stoppedWindows) LeaveCounts() { k.windows.Late = 0 }
 
 func (k stoppedWindows) Size() operator.Size {
 	rows, bytes := k.windows.Size()

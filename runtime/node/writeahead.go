@@ -112,6 +112,10 @@ func (t *Task) takeOver(r *operator.Rows) {
 		ended[key] = true
 	}
 	fresh := make([]int32, 0, r.Frame.Rows)
+	if t.positions != nil {
+		t.positions = append(t.positions[:0], make([]ack.Position, r.Frame.Rows)...)
+		r.Positions = t.positions
+	}
 	c.seen.BeginBatch()
 	for row := range r.Frame.Rows {
 		share := r.Acks.Row(row)
@@ -125,8 +129,14 @@ func (t *Task) takeOver(r *operator.Rows) {
 			r.Acks.Remove(row).Resolve(c.failed)
 		case ended != nil && ended[r.Keys.Key(row)]:
 			r.Acks.Remove(row).Resolve(ack.ErrEvicted)
-		case c.seen.Add(share.Position()):
-			fresh = append(fresh, int32(row))
+		default:
+			at := share.Position()
+			if c.seen.Add(at) {
+				fresh = append(fresh, int32(row))
+			}
+			if r.Positions != nil {
+				r.Positions[row] = at
+			}
 		}
 	}
 	// A repetition waits too: the write that holds its first copy may still fail.

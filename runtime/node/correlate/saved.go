@@ -24,11 +24,14 @@ type saved struct {
 	ended        []int64
 }
 
-const endedTable = "ended"
+// EndedTable has the serials of the rows that have ended. A join saves it too.
+const EndedTable = "ended"
 
 var (
-	sideTables = [2]string{Left: "left", Right: "right"}
-	savedEnded = nodestate.IntegerSchema("serial")
+	// SideTables have the rows, which begin with an incarnation and a serial.
+	SideTables = [2]string{Left: "left", Right: "right"}
+	// SavedEnded are the columns of EndedTable.
+	SavedEnded = nodestate.IntegerSchema("serial")
 	// savedHead begins the columns of a side; those of its relays follow.
 	savedHead = nodestate.IntegerSchema("incarnation", "serial", "low", "high", "pinned")
 )
@@ -51,7 +54,7 @@ func (s *Set) Capture(whole bool) nodestate.Changes {
 		}
 	}
 	changes := nodestate.Changes{Live: s.rows + 2*len(s.branches)}
-	changes.AddIntegers(endedTable, savedEnded, last.ended)
+	changes.AddIntegers(EndedTable, SavedEnded, last.ended)
 	var sides [2]capturedSide
 	for _, w := range last.fresh {
 		w.unsaved = false
@@ -62,7 +65,7 @@ func (s *Set) Capture(whole bool) nodestate.Changes {
 		if captured := &sides[side]; captured.cells != nil {
 			changes.Named = append(changes.Named, func() (nodestate.Named, error) {
 				table, err := captured.table(savedSide(s.schemas[side]))
-				return nodestate.Named{Name: sideTables[side], Table: table}, err
+				return nodestate.Named{Name: SideTables[side], Table: table}, err
 			})
 		}
 	}
@@ -115,7 +118,7 @@ type Restoring struct {
 // NewRestoring begins to restore rows that have the schemas of their sides.
 func NewRestoring(left, right *revision.Schema) *Restoring {
 	return &Restoring{ended: map[int64]bool{}, shapes: map[string]*arrow.Schema{
-		sideTables[Left]: savedSide(left), sideTables[Right]: savedSide(right), endedTable: savedEnded,
+		SideTables[Left]: savedSide(left), SideTables[Right]: savedSide(right), EndedTable: SavedEnded,
 	}}
 }
 
@@ -127,7 +130,7 @@ func (r *Restoring) Shape() (nodestate.Shape, map[string]*arrow.Schema) {
 // From returns what gives the rows of other schemas the present columns.
 func (r *Restoring) From(statename.Carry) func(string, nodestate.Table) nodestate.Table {
 	return func(name string, saved nodestate.Table) nodestate.Table {
-		if !slices.Contains(sideTables[:], name) {
+		if !slices.Contains(SideTables[:], name) {
 			return saved
 		}
 		return saved.As(r.shapes[name], savedHead.NumFields())
@@ -138,9 +141,9 @@ func (r *Restoring) From(statename.Carry) func(string, nodestate.Table) nodestat
 func (r *Restoring) Add(from nodestate.Section) {
 	for _, table := range from.Named {
 		switch table.Name {
-		case sideTables[Left], sideTables[Right]:
+		case SideTables[Left], SideTables[Right]:
 			r.tables = append(r.tables, table)
-		case endedTable:
+		case EndedTable:
 			for _, serial := range table.Integers(0) {
 				r.ended[serial] = true
 			}
@@ -182,7 +185,7 @@ func (r *Restoring) Into(s *Set, cited *branch.Cited, now int64, hash Hash, fail
 	for tables := slices.Clone(r.tables); len(tables) > 0; {
 		table := tables[0]
 		tables = tables[1:]
-		side := slices.Index(sideTables[:], table.Name)
+		side := slices.Index(SideTables[:], table.Name)
 		table.Table = table.As(savedSide(s.schemas[side]), savedHead.NumFields()) // a stopped domain may have been changed since the load
 		columns := table.Columns[savedHead.NumFields():]
 		switch hashes, err := hash(side, table.Rows(), columns); {

@@ -6,9 +6,9 @@ import (
 	"math/bits"
 )
 
-// index finds the numbers of keys by their hashes. It keeps 32 bits of a number, which tell apart more keys than
+// Index finds the numbers of keys by their hashes. It keeps 32 bits of a number, which tell apart more keys than
 // can be saved. Its length is a power of two.
-type index []bucket
+type Index []bucket
 
 // bucket fills one cache line. A key lies in the first one from its home on that had room.
 type bucket struct {
@@ -25,12 +25,13 @@ const (
 	usedSlots = 9
 )
 
-// newIndex returns the smallest index that has room for more than a number of keys.
-func newIndex(keys int) index { return make(index, 1<<bits.Len(uint(keys/usedSlots))) }
+// NewIndex returns the smallest index that has room for more than a number of keys.
+func NewIndex(keys int) Index { return make(Index, 1<<bits.Len(uint(keys/usedSlots))) }
 
-func (x index) room() int { return len(x) * usedSlots }
+// Room returns the number of keys at which it is full.
+func (x Index) Room() int { return len(x) * usedSlots }
 
-func (x index) bucket(at uint64) *bucket { return &x[at&uint64(len(x)-1)] }
+func (x Index) bucket(at uint64) *bucket { return &x[at&uint64(len(x)-1)] }
 
 func tagOf(hash uint64) byte { return max(byte(hash>>56), 1) }
 
@@ -46,13 +47,13 @@ func zeros(word uint64) uint {
 	return uint(^(word&low + low | word | low) * gather >> 56)
 }
 
-// candidates yields the numbers of all keys with a hash, and of a few others.
-func (x index) candidates(hash uint64) iter.Seq[uint32] {
-	return func(yield func(uint32) bool) {
+// Candidates yields where it has the numbers of all keys with a hash, and of a few others.
+func (x Index) Candidates(hash uint64) iter.Seq[*uint32] {
+	return func(yield func(*uint32) bool) {
 		for step := range uint64(len(x)) {
 			b := x.bucket(hash + step)
 			for found := b.tagged(tagOf(hash)); found != 0; found &= found - 1 {
-				if !yield(b.numbers[bits.TrailingZeros(found)]) {
+				if !yield(&b.numbers[bits.TrailingZeros(found)]) {
 					return
 				}
 			}
@@ -63,7 +64,22 @@ func (x index) candidates(hash uint64) iter.Seq[uint32] {
 	}
 }
 
-func (x index) add(hash, number uint64) {
+// All yields where it has the numbers of all keys.
+func (x Index) All(yield func(*uint32) bool) {
+	for i := range x {
+		for slot, tag := range x[i].tags {
+			if tag != 0 && !yield(&x[i].numbers[slot]) {
+				return
+			}
+		}
+	}
+}
+
+// Bytes returns its memory.
+func (x Index) Bytes() int64 { return sizeOf(x) }
+
+// Add takes a key for which there is room.
+func (x Index) Add(hash, number uint64) {
 	for at := hash; ; at++ {
 		b := x.bucket(at)
 		if free := b.tagged(0); free != 0 {
@@ -75,8 +91,8 @@ func (x index) add(hash, number uint64) {
 	}
 }
 
-// drop undoes add.
-func (x index) drop(hash, number uint64) {
+// Drop undoes Add.
+func (x Index) Drop(hash, number uint64) {
 	for at := hash; ; at++ {
 		b := x.bucket(at)
 		for found := b.tagged(tagOf(hash)); found != 0; found &= found - 1 {

@@ -22,7 +22,7 @@ type Keys struct {
 	pages        []*page // at least one
 	filled       int64   // the bytes of all pages but the last
 	branches     branchTable
-	index        index
+	index        Index
 	// reserved are the batches of rows on their way that sources await, in the order of their entries.
 	reserved []*Reservation
 	saved    savedRecent
@@ -44,7 +44,7 @@ type Reservation struct {
 const keptIndex = 1 << 10
 
 // NewKeys returns an empty history.
-func NewKeys() *Keys { return &Keys{pages: []*page{{}}, index: newIndex(0), urge: func() {}} }
+func NewKeys() *Keys { return &Keys{pages: []*page{{}}, index: NewIndex(0), urge: func() {}} }
 
 // Urge sets what asks for a write.
 func (k *Keys) Urge(urge func()) {
@@ -66,26 +66,26 @@ func (k *Keys) live() int { return int(k.next - k.oldest) }
 func (k *Keys) Size() int64 {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return k.filled + k.last().size() + sizeOf(k.branches[:]) + sizeOf(k.index)
+	return k.filled + k.last().size() + sizeOf(k.branches[:]) + k.index.Bytes()
 }
 
 // insert remembers a key unless it is known, and returns the number of its entry.
 func (k *Keys) insert(key key, now int64) (uint64, bool) {
 	hash := key.hash()
-	for low := range k.index.candidates(hash) {
-		known := k.oldest + uint64(low-uint32(k.oldest))
+	for low := range k.index.Candidates(hash) {
+		known := k.oldest + uint64(*low-uint32(k.oldest))
 		if p := k.page(known); !p.entry(known).is(removed) && p.key(known).equal(key) {
 			return known, false
 		}
 	}
-	if k.live() == k.index.room() {
+	if k.live() == k.index.Room() {
 		k.rehash(k.live())
 	}
 	if k.last().full() {
 		k.turn()
 	}
 	k.last().add(key, now, &k.branches)
-	k.index.add(hash, k.next)
+	k.index.Add(hash, k.next)
 	k.next++
 	return k.next - 1, true
 }
@@ -194,10 +194,10 @@ func (k *Keys) expire(horizon int64) {
 			break
 		}
 		for ; k.oldest < m.end; k.oldest++ {
-			k.index.drop(p.key(k.oldest).hash(), k.oldest)
+			k.index.Drop(p.key(k.oldest).hash(), k.oldest)
 		}
 	}
-	if len(k.index) > keptIndex && k.live() < k.index.room()/8 {
+	if len(k.index) > keptIndex && k.live() < k.index.Room()/8 {
 		k.rehash(max(2*k.live(), keptIndex*usedSlots-1))
 	}
 }
@@ -218,10 +218,10 @@ func (k *Keys) Rewind(now int64) {
 
 // rehash makes an index for more than a number of keys.
 func (k *Keys) rehash(keys int) {
-	k.index = newIndex(keys)
+	k.index = NewIndex(keys)
 	for _, p := range k.pages {
 		for number := max(p.first, k.oldest); number < p.end(); number++ {
-			k.index.add(p.key(number).hash(), number)
+			k.index.Add(p.key(number).hash(), number)
 		}
 	}
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"time"
 
+	"github.com/apache/arrow-go/v18/arrow"
+
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -18,6 +20,8 @@ import (
 type Host interface {
 	// Env returns what the domain lends. A hot change replaces it.
 	Env() *Environment
+	// Identity returns that of the declared step, which its partitions share.
+	Identity() revision.Identity
 	// Clock returns the clock of the deadlines.
 	Clock() clock.Clock
 	// DomainTime converts a span of wall time.
@@ -34,6 +38,8 @@ type Host interface {
 	// Halves takes over rows for which a program gave an error. If they were too large together, it returns the parts that
 	// the caller processes in their place. Otherwise it settles them.
 	Halves(r *Rows, err error) []*Rows
+	// RefuseOversized returns nil when the node has room to keep computed values, and else a result in which every row fails.
+	RefuseOversized(r *Rows, kept []arrow.Array, operation program.Operation) *program.Result
 	// FailRoutes narrows the rows to those that a result has selected. A failed row goes to the error policy of every route.
 	FailRoutes(ctx context.Context, r *Rows, result *program.Result)
 	// LogRow reports and settles a failed row that belongs to no route.

@@ -22,6 +22,8 @@ type Rows struct {
 	Marks     []int64
 	Keys      batch.Keys
 	Acks      ack.Set
+	// Positions are those of rows that the state has taken over, if it has asked for them. The next batch reuses the list.
+	Positions []ack.Position
 	// Order holds the tuples of the selected rows of a reorderer, or those of a ranking.
 	Order []arrow.Array
 	// ScriptFailure is shared by the parts of a split batch. It holds why a function has failed one of them.
@@ -179,6 +181,9 @@ const MergedRows = 1024
 func (r *Rows) Part(selected []int32, before int) *Rows {
 	part := &Rows{Frame: r.Frame.Take(selected), Marks: batch.TakeMarks(r.Marks, selected), Keys: r.Keys.Take(selected), Acks: r.Acks.Copy(selected)}
 	part.Low, part.High = batch.TakeTimes(r.Low, r.High, selected)
+	if r.Positions != nil {
+		part.Positions = batch.Pick(r.Positions, selected)
+	}
 	for _, column := range r.Order {
 		part.Order = append(part.Order, columnar.Slice(column, before, before+len(selected)))
 	}

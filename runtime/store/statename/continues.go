@@ -35,9 +35,9 @@ func (c Carry) AddsNulls() bool { return slices.Contains(c.Arguments, -1) }
 //   - A window goes on if each of its arguments is saved or optional. Other columns and the aggregates may change.
 //   - A window with EMIT EACH goes on with the aggregates that a saved one answers.
 //   - A deduplicator goes on if its key is made of the same columns in the same way.
-//   - Correlators, reorderers and relays keep whole rows. They go on if each column is saved or optional.
+//   - Joins, correlators, reorderers and relays keep whole rows. They go on if each column is saved or optional.
 //
-// The kind, the branch, the bounds and groups of a window, and the condition of a correlator must stay.
+// The kind, the branch, the bounds and groups of a window, the MATCH and key of a join, and the condition of a correlator must stay.
 func Continues(before string, after *revision.StateMeaning) (Carry, bool) {
 	if after == nil || before == after.Text {
 		return Carry{}, after != nil

@@ -10,7 +10,7 @@ import (
 type name struct {
 	// frame is what must not change: kind, keys, bounds and branch.
 	frame string
-	// rows are the columns of each input; those of the right side of a correlator come first.
+	// rows are the columns of each input; those of the right side of a join or a correlator come first.
 	rows [][]column
 	// arguments are the saved values of a window.
 	arguments []string

@@ -1,0 +1,75 @@
+package join
+
+import (
+	"nervix/generated/revision"
+	"nervix/runtime/node/operator"
+	"nervix/runtime/node/table"
+	"nervix/runtime/program"
+)
+
+// A kind that lacks a method of its role would silently have no timers or no state.
+var _ interface {
+	operator.Sided
+	operator.Timed
+	operator.Stateful
+	operator.Joining
+} = (*join)(nil)
+
+// New builds a join whose first inputs are those of the left side. The schemas are what its conditions can read, and routed what
+// its routes can.
+func New(host operator.Host, b operator.Builder, plan *revision.Join, leftInputs int, schemas, routed program.Schemas) operator.Transform {
+	j := &join{
+		host: host, plan: plan, leftInputs: leftInputs, layouts: layoutsOf(plan, schemas.Input, schemas.Right), earliest: none, started: none, committing: end,
+	}
+	if j.state = newState(plan.Match, j.layouts); host.Env().Revision.Origin != nil {
+		j.origin = int64(host.Env().Revision.Origin.Version)
+	}
+	j.programs = programs{
+		keys:  [2]*program.Values{b.Values(&plan.LeftKey, schemas, program.OperationJoin), b.Values(&plan.RightKey, schemas, program.OperationJoin)},
+		where: b.Filter(plan.Where, program.OperationJoin), delete: b.Filter(plan.Delete, program.OperationJoin),
+	}
+	if plan.MissingRelay != nil {
+		j.missingTo = b.SideRoute(*plan.MissingRelay)
+	}
+	j.keySchema = b.DerivedRoutes(routed)
+	j.gauges.open(host.Env(), host.Identity())
+	j.planWish()
+	return j
+}
+
+func layoutsOf(plan *revision.Join, leftRows, rightRows *revision.Schema) [2]*table.Layout {
+	return [2]*table.Layout{table.NewLayout(leftRows, keyParts(&plan.LeftKey)), table.NewLayout(rightRows, keyParts(&plan.RightKey))}
+}
+
+func keyParts(key *revision.Values) []table.KeyPart {
+	registers := map[uint32]table.KeyPart{}
+	parts := make([]table.KeyPart, len(key.Blocks))
+	for i, block := range key.Blocks {
+		for _, instruction := range block.Instructions {
+			part := table.KeyPart{Type: instruction.Type, Column: table.Computed}
+			if load, is := instruction.Step.(*revision.Load); is {
+				part.Column = int(load.Column)
+			}
+			registers[instruction.Register] = part
+		}
+		parts[i] = registers[block.Result]
+	}
+	return parts
+}
+
+// SameAs lets the conditions change. Indexes of schemas and relays differ between revisions.
+func (j *join) SameAs(next operator.Transform) bool {
+	other, same := next.(*join)
+	if !same || (j.missingTo == nil) != (other.missingTo == nil) || j.missingTo != nil && j.missingTo.Relay() != other.missingTo.Relay() {
+		return false
+	}
+	plan := *other.plan
+	plan.RightSchema, plan.MissingRelay, plan.Where, plan.Delete = j.plan.RightSchema, j.plan.MissingRelay, j.plan.Where, j.plan.Delete
+	return plan.Equal(j.plan)
+}
+
+func (j *join) Adopt(next operator.Transform) { j.programs = next.(*join).programs }
+
+func (j *join) ForgetEnded()                       { j.Drop(j.ledger.Evicted()) }
+func (j *join) TakeState() operator.StoppedState   { return j.state }
+func (j *join) SavedPart() operator.SavedTransform { return j }

@@ -1,0 +1,159 @@
+package join
+
+import (
+	"context"
+	"maps"
+	"math"
+	"time"
+
+	"nervix/generated/revision"
+	"nervix/runtime/clock"
+	"nervix/runtime/watermark"
+)
+
+// none is no time yet. end is the time after all input, and that of a wish for nothing.
+const none, end = watermark.None, int64(math.MaxInt64)
+
+// Wall time for which LATEST keeps a deletion, and between two looks at the logs that may have committed some.
+const (
+	deletionMemory = time.Hour
+	commitPause    = time.Second
+)
+
+// behind returns the time that lies a span before another. Nothing lies behind the end.
+func behind(time, span int64) int64 {
+	if time == end {
+		return end
+	}
+	return clock.Sub(time, span)
+}
+
+func (j *join) Deadline() (int64, bool) {
+	if j.unfinished {
+		return math.MinInt64, true
+	}
+	due, pending := j.host.Sides().Deadline(&j.wish)
+	if own := j.nextForgetting(); own != end && (!pending || own < due) {
+		return own, true
+	}
+	return due, pending
+}
+
+func (j *join) Tick(ctx context.Context, now int64) bool {
+	sides := j.host.Sides()
+	read := sides.Read(now, &j.wish)
+	for side := range read {
+		j.times[side], j.slowest[side] = max(j.times[side], read[side].Time), read[side].Slowest
+	}
+	if j.plan.Match == revision.JoinMatchLatest {
+		j.caughtUp = max(j.caughtUp, read[right].CaughtUp)
+	} else {
+		j.horizon = max(j.horizon, behind(min(j.times[left], j.times[right]), j.plan.Lateness))
+	}
+	j.work(ctx, now)
+	j.followSources()
+	return j.unfinished
+}
+
+func (j *join) followSources() {
+	if latest := j.host.Sides().Latest(); len(latest) > 0 && !maps.Equal(latest, j.sources) {
+		j.sources, j.sourcesSaved = maps.Clone(latest), false
+	}
+}
+
+// dueBefore returns the number in the queue of the left rows before which they leave.
+func (j *join) dueBefore() int64 {
+	switch {
+	case j.plan.Match == revision.JoinMatchWithin:
+		return behind(j.horizon, j.plan.After)
+	case j.plan.Match == revision.JoinMatchAsof:
+		return max(j.horizon, behind(j.times[right], j.plan.Lateness))
+	case j.caughtUp == none:
+		return none
+	}
+	return clock.Add(j.caughtUp, j.plan.MaxLag)
+}
+
+// forget removes the right rows that no left row can match any more. After the end of all input that is not worth the time.
+func (j *join) forget(now int64) {
+	switch {
+	case j.horizon == end || j.caughtUp == end && j.times[left] == end:
+	case j.plan.Match == revision.JoinMatchWithin:
+		rows, waiting, before := j.rows[right], &j.waiting[right], behind(j.horizon, j.plan.Before)
+		for id, at := waiting.First(rows); id != 0 && at < before; id, at = waiting.First(rows) {
+			rows.Remove(id)
+		}
+	case j.plan.Match == revision.JoinMatchAsof:
+		if j.table.Prune(j.horizon); j.plan.TTL > 0 {
+			j.table.Expire(j.horizon, j.plan.TTL)
+		}
+	case j.plan.TTL > 0 && j.times[left] >= j.table.NextExpiry(j.plan.TTL):
+		j.table.Expire(min(j.times[left], j.Earliest()), j.plan.TTL)
+	}
+	if j.forgetsDeletions() {
+		arrived := clock.Sub(now, j.host.DomainTime(deletionMemory))
+		if arrived < j.started {
+			arrived = none
+		}
+		if j.committing = end; j.table.Forget(arrived) {
+			j.committing = clock.Add(now, j.host.DomainTime(commitPause))
+		}
+	}
+}
+
+// forgetsDeletions is false in a replay, where hours pass between the rows that a server reads in a moment.
+func (j *join) forgetsDeletions() bool {
+	return j.plan.Match == revision.JoinMatchLatest && !j.host.Env().Replayed
+}
+
+func (j *join) nextForgetting() int64 {
+	if !j.forgetsDeletions() || j.deletionsSince == end {
+		return end
+	}
+	return min(j.committing, clock.Add(max(j.deletionsSince, j.started), j.host.DomainTime(deletionMemory)))
+}
+
+// planWish finds the next times of the sides that would change something.
+func (j *join) planWish() {
+	plan, wish := j.plan, &j.wish
+	wish.Time, wish.CaughtUp, j.deletionsSince = [2]int64{end, end}, end, end
+	await := func(time int64, sides ...int) {
+		for _, side := range sides {
+			if time > j.times[side] {
+				wish.Time[side] = min(wish.Time[side], time)
+			}
+		}
+	}
+	// passed returns the time at which the sides have left another one behind by a span and the lateness.
+	passed := func(time, span int64) int64 { return clock.Add(clock.Add(clock.Add(time, span), plan.Lateness), 1) }
+	first, at := j.waiting[left].First(j.rows[left])
+	switch plan.Match {
+	case revision.JoinMatchWithin:
+		if first != 0 {
+			await(passed(at, plan.After), left, right)
+		}
+		if first, at = j.waiting[right].First(j.rows[right]); first != 0 {
+			await(passed(at, plan.Before), left, right)
+		}
+	case revision.JoinMatchAsof:
+		if first != 0 {
+			await(passed(at, 0), right)
+		}
+		if at, pending := j.table.NextEnding(); pending {
+			await(passed(at, 0), left, right)
+		}
+		if plan.TTL > 0 {
+			await(clock.Add(j.table.NextExpiry(plan.TTL), plan.Lateness), left, right)
+		}
+	case revision.JoinMatchLatest:
+		if first != 0 {
+			wish.CaughtUp = clock.Sub(at+1, plan.MaxLag)
+		}
+		if at, pending := j.table.NextEnding(); pending {
+			j.deletionsSince = at
+		}
+		if plan.TTL > 0 {
+			await(j.table.NextExpiry(plan.TTL), left)
+		}
+	}
+}
