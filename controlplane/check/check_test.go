@@ -98,6 +98,58 @@ func TestWarningsOfStepsThatTakeVersionsForRows(t *testing.T) {
 	}
 }
 
+func TestWarningsOfJoinsAndTables(t *testing.T) {
+	const fields, keep = " DECODE JSON (at DATETIME, k STRING, n I64) ", "ON TOMBSTONE FAIL"
+	post := func(name, rest string) string {
+		return "CREATE INGESTOR " + name + " FROM ENDPOINT '/" + name + "'" + fields + rest + ";"
+	}
+	topic := func(reset, tombstones string) string {
+		return "CREATE CLIENT c TYPE KAFKA CONFIG {'bootstrap.servers' = 'h:1', 'auto.offset.reset' = '" + reset + "'};" +
+			"CREATE INGESTOR t FROM KAFKA c TOPIC t OFFSET BY DOMAIN " + tombstones + fields + "INTO t;"
+	}
+	join := func(right, match string) string {
+		return "CREATE JOIN j FROM l WITH " + right + " ON k = right.k MATCH " + match + " ON MISSING DROP INTO j;"
+	}
+	const (
+		reads  = "CREATE JUNCTION reads FROM l USING MATERIALIZED STATE m REQUIRED SKIP INTO reads;"
+		totals = "CREATE WINDOW PROCESSOR w FROM r WIDTH ALL GROUP BY k EMIT EACH 1s INTO totals SET n = sum(n);"
+		again  = "CREATE WINDOW PROCESSOR again FROM %s WIDTH ALL %s EMIT EACH 1s INTO again SET n = sum(n);"
+	)
+	for steps, want := range map[string]string{
+		post("m", "TIMESTAMP AT at INTO m MATERIALIZED") + reads: `"m" racing_state`,
+		post("m", "INTO m MATERIALIZED") + reads:                 "valid",
+		post("m", "TIMESTAMP AT at INTO m MATERIALIZED") + "CREATE JUNCTION sums FROM l USING MATERIALIZED STATE m REQUIRED SKIP TO m INHERIT ALL;": "valid",
+
+		topic("earliest", keep) + join("t", "ASOF"):                    "valid",
+		topic("latest", keep) + join("t", "ASOF"):                      "ingestor 't' skips the records that its topic already holds",
+		topic("earliest", "") + join("t", "LATEST"):                    "ingestor 't' skips tombstones",
+		topic("earliest", "") + fmt.Sprintf(again, "t", "LATEST BY k"): "ingestor 't' skips tombstones",
+		topic("latest", "") + join("t", "WITHIN 1m AFTER"):             "valid",
+
+		join("r WHERE n > 0", "LATEST"):                                                      "a WHERE of join 'j' reads 'n'",
+		join("r WHERE k != ''", "LATEST"):                                                    "valid",
+		join("r WHERE n > 0", "WITHIN 1m AFTER"):                                             "valid",
+		"CREATE JUNCTION f FROM r INTO some WHERE n > 0 INTO every;" + join("some", "ASOF"):  "a WHERE of junction 'f' reads 'n'",
+		"CREATE JUNCTION f FROM r INTO some WHERE n > 0 INTO every;" + join("every", "ASOF"): "valid",
+		fmt.Sprintf(again, "r WHERE n > 0", "LATEST BY k"):                                   "a WHERE of window processor 'again' reads 'n'",
+
+		post("s", "INTO s") + "CREATE JOIN first FROM s WITH r ON k = right.k MATCH ASOF ON MISSING DROP INTO both;" + join("both", "LATEST"): "rows that wait in join 'first'",
+		"CREATE JUNCTION copy FROM l INTO copy;" + join("copy", "LATEST"):                                                                     "ingestor 'l' also feeds the table of join 'j'",
+		"CREATE JUNCTION copy FROM l INTO copy;" + join("copy", "ASOF"):                                                                       "valid",
+
+		totals + join("totals", "WITHIN 1m AFTER"):                      "every version makes pairs of its own",
+		totals + join("totals", "LATEST") + fmt.Sprintf(again, "j", ""): "valid",
+		totals + fmt.Sprintf(again, "totals", ""):                       "write LATEST BY k behind WIDTH ALL",
+		totals + fmt.Sprintf(again, "totals", "LATEST BY k"):            "valid",
+		totals + "CREATE JOIN j FROM totals WITH l ON k = right.k MATCH LATEST ON MISSING DROP INTO j;" + fmt.Sprintf(again, "j", ""): "every version counts",
+	} {
+		text := post("l", "TIMESTAMP AT at INTO l") + post("r", "TIMESTAMP AT at INTO r") + steps
+		checker := check.New(check.Options{})
+		require.Equal(t, "valid\n", describe(text, checker.Script(text, unwatched)), steps)
+		require.Contains(t, describe(text, checker.Warnings()), want, steps)
+	}
+}
+
 func TestWarningsOfKeysThatLoseResults(t *testing.T) {
 	const day, all, top = "WIDTH DAY GROUP BY k", "WIDTH ALL GROUP BY k", " ORDER BY n DESC LIMIT 10 RANK AS place"
 	const same, stays = "the table keeps only one of them (add ", "drops out of the first 10"

@@ -60,8 +60,18 @@ func judgeOf(m model.Model) func(*versions) *failure.ChangingResults {
 	}
 	switch m := m.(type) {
 	case *model.WindowProcessor:
-		if adds(m) {
-			return always("name", "every version counts in this window")
+		if m.Latest == nil && adds(m) {
+			return func(v *versions) *failure.ChangingResults {
+				warning := &failure.ChangingResults{Effect: "every version counts in this window", Place: failure.AtPath("name")}
+				if m.All && m.Emit != nil && v.window.All && len(v.window.Groups) > 0 {
+					warning.Advice = "write LATEST BY " + strings.Join(v.window.Groups, ", ") + " behind WIDTH ALL, so that only the newest one counts"
+				}
+				return warning
+			}
+		}
+	case *model.Join:
+		if registry.TableInputs(m) == nil {
+			return always("name", "every version makes pairs of its own in this join")
 		}
 	case *model.Correlator:
 		return always("name", "every version takes a partner here")
@@ -120,7 +130,7 @@ func adds(m *model.WindowProcessor) (found bool) {
 // versionsBefore lists what reaches a step through steps that pass rows on one by one.
 func versionsBefore(graph *registry.Graph, m model.Model, tested []string, seen map[model.Key]bool) (found []versions) {
 	for _, input := range graph.Relations(m.ModelKey()) {
-		if input.Kind != record.EdgeKindDelivery || input.To != m.ModelKey() || seen[input.From] {
+		if input.Kind != record.EdgeKindDelivery || input.To != m.ModelKey() || seen[input.From] || isTable(m, input) {
 			continue
 		}
 		seen[input.From] = true
@@ -136,7 +146,7 @@ func versionsBefore(graph *registry.Graph, m model.Model, tested []string, seen 
 						found = append(found, versions{writer, own.Set, own.Ranking, true, slices.Concat(tested, fieldsIn(own.Where))})
 					}
 				}
-			case *model.Junction, *model.Reingestor, *model.Deduplicator, *model.Reorderer, *model.Inferencer:
+			case *model.Junction, *model.Reingestor, *model.Deduplicator, *model.Reorderer, *model.Inferencer, *model.Join:
 				for _, v := range versionsBefore(graph, writer, slices.Concat(tested, conditions(writer, route)), seen) {
 					v.direct = false
 					found = append(found, v)
@@ -147,14 +157,21 @@ func versionsBefore(graph *registry.Graph, m model.Model, tested []string, seen 
 	return found
 }
 
+// isTable reports whether an input is the table of a join, in which a version replaces the one before.
+func isTable(m model.Model, input registry.Relation) bool {
+	return registry.TableInputs(m) != nil && strings.HasPrefix(input.Path, "right.")
+}
+
 // conditions returns the fields that a step tests before its routes, and in one of them.
-func conditions(m model.Model, route string) (fields []string) {
+func conditions(m model.Model, route string) []string { return fieldsIn(predicates(m, route)...) }
+
+func predicates(m model.Model, route string) (list []model.Expression) {
 	model.Expressions(m, func(path string, e model.Expression) {
 		if (path == "filter" || strings.HasSuffix(path, ".where")) && (!strings.HasPrefix(path, "routes[") || strings.HasPrefix(path, route+".")) {
-			fields = append(fields, fieldsIn(e)...)
+			list = append(list, e)
 		}
 	})
-	return fields
+	return list
 }
 
 // reads returns a test for the fields whose values call an aggregate.

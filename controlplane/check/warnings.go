@@ -53,7 +53,7 @@ func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 	if whole, exists := graph.Find(m.ModelKey()); exists && (create.Short != nil || create.OpenMode || contract.LacksKey(m)) {
 		m = whole
 	}
-	all := append(unsetFields(graph, m), versionWarnings(graph, m)...)
+	all := slices.Concat(unsetFields(graph, m), versionWarnings(graph, m), joinWarnings(graph, m))
 	if client, is := m.(*model.Client); is && !registry.HasMask(m) {
 		for _, warning := range append(clientcheck.Warnings(m), clientcheck.Unread(graph, client)...) {
 			all = append(all, warning)

@@ -49,7 +49,7 @@ func TestNothingIsHandedOverBeforeTheRaise(t *testing.T) {
 	n.must("s", "d", relocate)
 }
 
-func TestNewWindowsWaitForTheRaise(t *testing.T) {
+func TestNewWindowsAndJoinsWaitForTheRaise(t *testing.T) {
 	n, upgrade := startUpgrading(t)
 	n.must("s", "", "CREATE DOMAIN d;")
 	n.must("s", "d", "CREATE RELAY rows (n I64);")
@@ -60,6 +60,16 @@ func TestNewWindowsWaitForTheRaise(t *testing.T) {
 		later = append(later, fmt.Sprintf("CREATE WINDOW PROCESSOR w%d FROM rows WIDTH %s INTO w%[1]d SET x = %[3]s;", i, window[0], window[1]))
 		_, err := n.run("s", "d", later[i])
 		require.ErrorIs(t, err, failure.CodeReleasePending, later[i])
+	}
+	n.must("s", "d", "CREATE RELAY others (n I64);")
+	for _, text := range []string{
+		"CREATE JOIN j FROM rows WITH others ON n = right.n MATCH LATEST ON MISSING DROP INTO j;",
+		"CREATE WINDOW PROCESSOR newest FROM rows WIDTH ALL LATEST BY n EMIT EACH 1s INTO newest SET x = count(*);",
+		"DROP JOIN j;",
+	} {
+		later = append(later, text)
+		_, err := n.run("s", "d", text)
+		require.ErrorIs(t, err, failure.CodeReleasePending, text)
 	}
 	upgrade()
 	for _, text := range later {

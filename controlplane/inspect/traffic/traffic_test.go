@@ -145,3 +145,19 @@ func TestWhatANodeHasNotToldIsNotZero(t *testing.T) {
 	require.Equal(t, document.EdgeTraffic{From: diagram.Relay("b"), To: sink, Rows: 7, Bytes: 1<<60 + 1}, shown.Edges[4])
 	require.Equal(t, document.List[string]{"n2"}, traffic.Errors("d", traffic.Answers{"n1": {Topic: message.TopicErrors}, "n2": {}}).Silent)
 }
+
+func TestAJoinIsTheCauseOfThePausesThatItMakes(t *testing.T) {
+	w, join := newWorld(), document.Key{Kind: "join", Name: "j"}
+	w.graph.Parts = append(w.graph.Parts, document.Part{Key: join, Owners: []string{"n1", "n2"}})
+	w.source.Times, w.middle.Times = nil, nil
+	w.source.Holds, w.source.PausedBy = []string{"join"}, []string{"j"}
+	for node, slowest := range map[string]string{"n1": "rates", "n2": "fees"} {
+		standing := &message.JoinReading{Missing: 1, Late: 2, BufferRows: 3, BufferBytes: 40, WaitsFor: []string{slowest}}
+		w.answers[node].Nodes = append(w.answers[node].Nodes, message.NodeReading{Kind: uint8(revision.NodeKindJoin), Name: "j", Join: standing})
+	}
+	shown := w.traffic()
+	require.Equal(t, &document.JoinTraffic{MissingRows: 2, LateRows: 4, BufferRows: 6, BufferBytes: 80, WaitsFor: []string{"fees", "rates"}}, shown.Parts[6].Join)
+	require.EqualValues(t, []string{"j"}, shown.Parts[2].PausedBy)
+	require.Len(t, shown.Causes, 1)
+	require.Equal(t, "j slows 1 part: its buffer is full, so it pauses the sources that are ahead", shown.Causes[0].Text)
+}

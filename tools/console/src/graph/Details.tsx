@@ -73,7 +73,7 @@ function waits({ relays, sink, gate, state }: Times): string {
 function Overview({ part, present, figures, onSelect }: Props) {
   const id = idOf(part);
   const rates: PartRates | undefined = figures.parts.get(id);
-  const { connection, queue, recent, figures: counts } = rates ?? {};
+  const { connection, queue, recent, join, figures: counts } = rates ?? {};
   // What cost no row on a connection that is ready again is over.
   const last = errors.value?.errors.find((entry) => entry.part && idOf(entry.part) === id && (entry.rows > 0 || !connection?.ready));
   const relay = part.kind === 'relay';
@@ -81,9 +81,13 @@ function Overview({ part, present, figures, onSelect }: Props) {
     const ends = new Map(present.edges.filter((edge) => idOf(edge[near]) === id).map((edge) => [idOf(edge[far]), edge[far].name]));
     return ends.size > 0 && [...ends].map(([end, name], at) => <>{at > 0 && ', '}<button class="link mono" onClick={() => onSelect(end)}>{name}</button></>);
   };
+  const links = (kind: string, names: string[]) =>
+    names.length > 0 && names.map((name, at) => <>{at > 0 && ', '}<button class="link mono" onClick={() => onSelect(idOf({ kind, name }))}>{name}</button></>);
   const facts: [string, ComponentChildren][] = [
     ['Waits', recent && waits(recent)],
+    ['Waits for', join && links('ingestor', join.waits_for)],
     ['Held by', rates?.held.join(', ').replaceAll('_', ' ')],
+    ['Paused by', links('join', rates?.paused_by ?? [])],
     ['Owner', part.owners.join(', ')],
     ['Replicas', part.replicas.join(', ')],
     ['Branch', part.branch],
@@ -92,7 +96,13 @@ function Overview({ part, present, figures, onSelect }: Props) {
     ['Batches', queue && `${whole(queue.batches)} queued, limit ${whole(queue.capacity)}${part.branch ? ' per branch' : ''}`],
     ['Bytes', rates?.bytesIn !== undefined && `${size(rates.bytesIn)}/s${relay ? '' : ` in, ${size(rates.bytesOut ?? 0)}/s out`}`],
     ['Rows so far', counts && (relay ? whole(counts.rows_in) : `${whole(counts.rows_in)} in, ${whole(counts.rows_out)} out`)],
-    ['Retained', counts?.retained_rows ? counted(counts.retained_rows, part.kind === 'deduplicator' ? 'key' : part.emit_each ? 'group' : 'row') : ''],
+    ['Retained', counts?.retained_rows ? counted(counts.retained_rows, part.kind === 'deduplicator' ? 'key' : part.emit_each && !part.latest_by ? 'group' : 'row') : ''],
+    ['Match', part.match],
+    ['Buffer', join && `${counted(join.buffer_rows, 'row')}, ${size(join.buffer_bytes)}`],
+    ['Missing', join && counted(join.missing_rows, 'row')],
+    ['Late', join && counted(join.late_rows, 'row')],
+    ['Skipped', counts?.skipped_rows ? `${counted(counts.skipped_rows, 'row')} without state` : ''],
+    ['Latest by', part.latest_by?.join(', ')],
     ['Emits', part.emit_each && `changed groups every ${part.emit_each}`],
     ['Errors', errorCount(rates) > 0 && <button class="link" onClick={() => show('errors')}>{counted(errorCount(rates), 'error')}</button>],
     ['Connection', connection?.ready && 'ready'],

@@ -176,7 +176,7 @@ function Line({ edge, look, near, upright, points }: { edge: ShapeEdge; look: Ed
 }
 
 function Label({ edge, look, upright, at }: { edge: ShapeEdge; look: EdgeLook; upright: boolean; at: Point }) {
-  const kind = edge.kind === 'rows' ? '' : edge.kind;
+  const kind = edge.kind === 'rows' ? '' : edge.kind === 'timeout' && edge.from.startsWith('join.') ? 'missing' : edge.kind;
   return (
     <g class="label" data-label={edge.id} transform={`translate(${at.x} ${at.y})`}>
       {look.gate && <path class="gate" d="M-3 -9v18M3 -9v18"><title>A gate holds the rows here</title></path>}

@@ -20,6 +20,8 @@ export interface Effect {
   incomplete: Key[];
   /** They keep their groups, in which a new aggregate counts from the change on. */
   partial: Key[];
+  /** Their table lacks the rows that its sources have already sent. */
+  emptyTables: Key[];
 }
 
 const nothing: Shape = { parts: [], edges: [] };
@@ -38,14 +40,14 @@ function compared(before: Shape, after: Shape, changed: Key[], level: string, pa
 }
 
 export function noEffect(present: Graph): Effect {
-  return { shape: shapeOf(present), marks: new Map(), level: 'DYNAMIC', waiting: new Set(), moving: new Set(), closed: new Set(), losses: [], incomplete: [], partial: [] };
+  return { shape: shapeOf(present), marks: new Map(), level: 'DYNAMIC', waiting: new Set(), moving: new Set(), closed: new Set(), losses: [], incomplete: [], partial: [], emptyTables: [] };
 }
 
 export function plannedEffect(present: Graph | undefined, { graph, difference }: Plan): Effect {
   const changed = difference.changes.filter(({ action }) => action === 'replace');
   return {
     ...compared(present ? shapeOf(present) : nothing, shapeOf(graph), changed, difference.quiesce_level, difference.paused),
-    moving: new Set(), closed: new Set(), losses: difference.discards, incomplete: difference.replaced ?? [], partial: [],
+    moving: new Set(), closed: new Set(), losses: difference.discards, incomplete: difference.replaced ?? [], partial: [], emptyTables: [],
   };
 }
 
@@ -85,6 +87,7 @@ export function reportedEffect(present: Graph | undefined, report: Report, plan?
     losses: [...new Map(losses.map((loss) => [idOf(loss), loss])).values()],
     incomplete: (plan?.difference.replaced ?? report.incomplete?.map(({ node }) => node) ?? []).filter((key) => !ids(partial).has(idOf(key))),
     partial,
+    emptyTables: report.empty_tables ?? [],
   };
 }
 
