@@ -22,7 +22,7 @@
     - packages: [./tools/test/scenario]
       run: "^TestProgramsAreThere$|\
         ^TestControlPlane$/^(alter|apply|backup|check|create|describe|diagnostics|drop|fmt|json|lifecycle|restart|transactions|users)$|\
-        ^TestDataFlow$/^(acknowledgement|branches|correlator|deduplicator|durable_state|generator|http_intake|inferencer|junction|kafka|lookup|materialized_state|programs|reorderer|short|windows)$"
+        ^TestDataFlow$/^(acknowledgement|branches|correlator|deduplicator|durable_state|generator|http_intake|inferencer|join|junction|kafka|lookup|materialized_state|programs|reorderer|short|windows)$"
 - target: gates
   tier: ci
   debian: [prometheus]
