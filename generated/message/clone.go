@@ -356,6 +356,45 @@ func (v *ListenerReading) Clone() *ListenerReading {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *SourceReading) Clone() *SourceReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *SourceLatest) Clone() *SourceLatest {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *SourcePause) Clone() *SourcePause {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *SideProbe) Clone() *SideProbe {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Resume = append(v.Resume[:0:0], v.Resume...)
+	c.Pause = v.Pause.Clone()
+	c.Readings = append(v.Readings[:0:0], v.Readings...)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Barrier) Clone() *Barrier {
 	if v == nil {
 		return nil
@@ -363,6 +402,7 @@ func (v *Barrier) Clone() *Barrier {
 	c := *v
 	c.Listeners = append(v.Listeners[:0:0], v.Listeners...)
 	c.Passed = append(v.Passed[:0:0], v.Passed...)
+	c.Side = v.Side.Clone()
 	return &c
 }
 

@@ -500,6 +500,16 @@ func (v *Interests) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Barrier) WireSize() canonical.Size {
+	size := canonical.SizeOf(4, 3)
+	if v.Side != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Probe) Encode() ([]byte, error) {
 	e := canonical.NewEncoder("Probe", canonical.SizeOf(1, 2))

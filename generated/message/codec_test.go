@@ -233,8 +233,20 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("ListenerReading", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.ListenerReading(), canonical.SizeOf(3, 2), message.ListenerReadingToWire, message.ListenerReadingFromWire, (*message.ListenerReading).Equal, (*message.ListenerReading).Clone))
 	})
+	t.Run("SourceReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.SourceReading(), canonical.SizeOf(3, 1), message.SourceReadingToWire, message.SourceReadingFromWire, (*message.SourceReading).Equal, (*message.SourceReading).Clone))
+	})
+	t.Run("SourceLatest", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.SourceLatest(), canonical.SizeOf(2, 0), message.SourceLatestToWire, message.SourceLatestFromWire, (*message.SourceLatest).Equal, (*message.SourceLatest).Clone))
+	})
+	t.Run("SourcePause", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.SourcePause(), canonical.SizeOf(1, 1), message.SourcePauseToWire, message.SourcePauseFromWire, (*message.SourcePause).Equal, (*message.SourcePause).Clone))
+	})
+	t.Run("SideProbe", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.SideProbe(), canonical.SizeOf(1, 4), message.SideProbeToWire, message.SideProbeFromWire, (*message.SideProbe).Equal, (*message.SideProbe).Clone))
+	})
 	t.Run("Barrier", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Barrier(), canonical.SizeOf(4, 3), message.BarrierToWire, message.BarrierFromWire, (*message.Barrier).Equal, (*message.Barrier).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Barrier(), canonical.SizeOf(4, 4), message.BarrierToWire, message.BarrierFromWire, (*message.Barrier).Equal, (*message.Barrier).Clone))
 	})
 	t.Run("Probe", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Probe]{

@@ -332,6 +332,48 @@ func (a *ListenerReading) Equal(b *ListenerReading) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *SourceReading) Equal(b *SourceReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Progress.Equal(&b.Progress) &&
+		a.Listens == b.Listens &&
+		a.Silence == b.Silence &&
+		a.Lag == b.Lag
+}
+
+// Equal compares all fields deeply.
+func (a *SourceLatest) Equal(b *SourceLatest) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Ingestor == b.Ingestor &&
+		a.Latest == b.Latest
+}
+
+// Equal compares all fields deeply.
+func (a *SourcePause) Equal(b *SourcePause) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Above == b.Above &&
+		a.Awaited == b.Awaited
+}
+
+// Equal compares all fields deeply.
+func (a *SideProbe) Equal(b *SideProbe) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Join == b.Join &&
+		a.Side == b.Side &&
+		equalMessageSourceLatestLists(a.Resume, b.Resume) &&
+		a.Pause.Equal(b.Pause) &&
+		equalMessageSourceReadingLists(a.Readings, b.Readings) &&
+		a.Behind == b.Behind
+}
+
+// Equal compares all fields deeply.
 func (a *Barrier) Equal(b *Barrier) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -342,7 +384,8 @@ func (a *Barrier) Equal(b *Barrier) bool {
 		a.Held == b.Held &&
 		a.Floor == b.Floor &&
 		equalMessageListenerReadingLists(a.Listeners, b.Listeners) &&
-		equalMessagePassageLists(a.Passed, b.Passed)
+		equalMessagePassageLists(a.Passed, b.Passed) &&
+		a.Side.Equal(b.Side)
 }
 
 // Equal compares all fields deeply.
@@ -1230,6 +1273,24 @@ func equalMessageAbandonedRowsLists(a, b []AbandonedRows) bool {
 
 //go:noinline
 func equalMessageChannelLists(a, b []Channel) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageSourceLatestLists(a, b []SourceLatest) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageSourceReadingLists(a, b []SourceReading) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
 		same = a[i].Equal(&b[i])

@@ -321,7 +321,51 @@ type ListenerReading struct {
 	Busy bool
 }
 
-// Barrier: What a window processor learns on the way from its sources.
+// SourceReading: What a source tells a join.
+type SourceReading struct {
+	// Progress: How far in time it has come.
+	Progress ListenerReading
+	// Listens: Other nodes run the same ingestor.
+	Listens bool
+	// Silence: The domain time for which it has run without a row; 0 while it has records to read.
+	Silence int64
+	// Lag: The age of the time that it has caught up with; negative without one.
+	Lag int64
+}
+
+// SourceLatest: The latest time that an ingestor is known to have read.
+type SourceLatest struct {
+	// Ingestor: The hash of its name.
+	Ingestor int64
+	// Latest: The time.
+	Latest int64
+}
+
+// SourcePause: Tells which sources of a side are too far ahead.
+type SourcePause struct {
+	// Above: The watermark above which a source pauses.
+	Above int64
+	// Awaited: The slowest ingestor, which goes on in any case.
+	Awaited string
+}
+
+// SideProbe: What a join tells the sources of one side, and learns of them.
+type SideProbe struct {
+	// Join: The join that asks, with its partition.
+	Join string
+	// Side: 0 for the left side, 1 for the right.
+	Side uint8
+	// Resume: The times from which sources go on that have started anew.
+	Resume []SourceLatest
+	// Pause: With it, the barrier waits for no rows.
+	Pause *SourcePause
+	// Readings: The sources so far.
+	Readings []SourceReading
+	// Behind: A step on the way still owes rows whose sources have settled them.
+	Behind bool
+}
+
+// Barrier: What a window processor or a join learns on the way from its sources.
 type Barrier struct {
 	// Window: The processor that asks.
 	Window string
@@ -337,6 +381,8 @@ type Barrier struct {
 	Listeners []ListenerReading
 	// Passed: The channels so far.
 	Passed []Passage
+	// Side: Present if a join asks.
+	Side *SideProbe
 }
 
 // Probe: Asks the sender of a channel to send a barrier through all that lies before it.

@@ -13,6 +13,35 @@ func (v *ReportAnswer) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *Barrier) Unreleased() string {
+	if v.Side != nil {
+		return "Barrier.Side"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Probe) Unreleased() string {
+	if name := v.Barrier.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *ProbeAnswer) Unreleased() string {
+	if v.Barrier != nil {
+		if name := v.Barrier.Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Pause) Unreleased() string {
 	if v.Reset != "" {
 		return "Pause.Reset"

@@ -623,6 +623,97 @@ func ListenerReadingFromWire(d *canonical.Decoder, v *ListenerReading) {
 	v.Busy = d.Bool(128)
 }
 
+// SourceReadingToWire fills the wire form of the record.
+func SourceReadingToWire(e *canonical.Encoder, v *SourceReading) {
+	if e.Enter("progress", 0, canonical.SizeOf(3, 2)) {
+		ListenerReadingToWire(e, &v.Progress)
+		e.Leave()
+	}
+	e.Bool(0, v.Listens)
+	e.Int64(8, v.Silence)
+	e.Int64(16, v.Lag)
+}
+
+// SourceReadingFromWire reads the wire form of the record.
+func SourceReadingFromWire(d *canonical.Decoder, v *SourceReading) {
+	if d.Enter("progress", 0) {
+		ListenerReadingFromWire(d, &v.Progress)
+		d.Leave()
+	}
+	v.Listens = d.Bool(0)
+	v.Silence = d.Int64(8)
+	v.Lag = d.Int64(16)
+}
+
+// SourceLatestToWire fills the wire form of the record.
+func SourceLatestToWire(e *canonical.Encoder, v *SourceLatest) {
+	e.Int64(0, v.Ingestor)
+	e.Int64(8, v.Latest)
+}
+
+// SourceLatestFromWire reads the wire form of the record.
+func SourceLatestFromWire(d *canonical.Decoder, v *SourceLatest) {
+	v.Ingestor = d.Int64(0)
+	v.Latest = d.Int64(8)
+}
+
+// SourcePauseToWire fills the wire form of the record.
+func SourcePauseToWire(e *canonical.Encoder, v *SourcePause) {
+	e.Int64(0, v.Above)
+	e.Text("awaited", 0, v.Awaited)
+}
+
+// SourcePauseFromWire reads the wire form of the record.
+func SourcePauseFromWire(d *canonical.Decoder, v *SourcePause) {
+	v.Above = d.Int64(0)
+	v.Awaited = d.Text("awaited", 0)
+}
+
+// SideProbeToWire fills the wire form of the record.
+func SideProbeToWire(e *canonical.Encoder, v *SideProbe) {
+	e.Text("join", 0, v.Join)
+	e.Uint8(0, v.Side)
+	if e.List("resume", 1, len(v.Resume), canonical.SizeOf(2, 0)) {
+		for i := 0; e.Element(i); i++ {
+			SourceLatestToWire(e, &v.Resume[i])
+		}
+	}
+	if v.Pause != nil && e.Enter("pause", 2, canonical.SizeOf(1, 1)) {
+		SourcePauseToWire(e, v.Pause)
+		e.Leave()
+	}
+	if e.List("readings", 3, len(v.Readings), canonical.SizeOf(3, 1)) {
+		for i := 0; e.Element(i); i++ {
+			SourceReadingToWire(e, &v.Readings[i])
+		}
+	}
+	e.Bool(8, v.Behind)
+}
+
+// SideProbeFromWire reads the wire form of the record.
+func SideProbeFromWire(d *canonical.Decoder, v *SideProbe) {
+	v.Join = d.Text("join", 0)
+	v.Side = d.Uint8(0)
+	if n := d.List("resume", 1); n > 0 {
+		v.Resume = make([]SourceLatest, n)
+		for i := 0; d.Element(i); i++ {
+			SourceLatestFromWire(d, &v.Resume[i])
+		}
+	}
+	if d.Has(2) && d.Enter("pause", 2) {
+		v.Pause = new(SourcePause)
+		SourcePauseFromWire(d, v.Pause)
+		d.Leave()
+	}
+	if n := d.List("readings", 3); n > 0 {
+		v.Readings = make([]SourceReading, n)
+		for i := 0; d.Element(i); i++ {
+			SourceReadingFromWire(d, &v.Readings[i])
+		}
+	}
+	v.Behind = d.Bool(8)
+}
+
 // BarrierToWire fills the wire form of the record.
 func BarrierToWire(e *canonical.Encoder, v *Barrier) {
 	e.Text("window", 0, v.Window)
@@ -639,6 +730,10 @@ func BarrierToWire(e *canonical.Encoder, v *Barrier) {
 		for i := 0; e.Element(i); i++ {
 			PassageToWire(e, &v.Passed[i])
 		}
+	}
+	if v.Side != nil && e.Enter("side", 3, canonical.SizeOf(1, 4)) {
+		SideProbeToWire(e, v.Side)
+		e.Leave()
 	}
 }
 
@@ -661,6 +756,11 @@ func BarrierFromWire(d *canonical.Decoder, v *Barrier) {
 			PassageFromWire(d, &v.Passed[i])
 		}
 	}
+	if d.Has(3) && d.Enter("side", 3) {
+		v.Side = new(SideProbe)
+		SideProbeFromWire(d, v.Side)
+		d.Leave()
+	}
 }
 
 // ProbeToWire fills the wire form of the record.
@@ -670,7 +770,7 @@ func ProbeToWire(e *canonical.Encoder, v *Probe) {
 		e.Leave()
 	}
 	e.Uint64(0, v.Number)
-	if e.Enter("barrier", 1, canonical.SizeOf(4, 3)) {
+	if e.Enter("barrier", 1, v.Barrier.WireSize()) {
 		BarrierToWire(e, &v.Barrier)
 		e.Leave()
 	}
@@ -691,7 +791,7 @@ func ProbeFromWire(d *canonical.Decoder, v *Probe) {
 
 // ProbeAnswerToWire fills the wire form of the record.
 func ProbeAnswerToWire(e *canonical.Encoder, v *ProbeAnswer) {
-	if v.Barrier != nil && e.Enter("barrier", 0, canonical.SizeOf(4, 3)) {
+	if v.Barrier != nil && e.Enter("barrier", 0, v.Barrier.WireSize()) {
 		BarrierToWire(e, v.Barrier)
 		e.Leave()
 	}

@@ -112,9 +112,14 @@ func (d *Domain) run(tasks []*node.Task) {
 // link tells the tasks what lies upstream and downstream of them.
 func (s *Snapshot) link() {
 	node.Link(slices.Concat(s.Tasks, s.channels.all()))
+	awaited := s.layout.awaited()
 	for _, f := range s.layout.flows {
-		if found, runs := s.byID[f.identity]; runs && found.task.ReadsOn() {
+		found, runs := s.byID[f.identity]
+		if runs && found.task.ReadsOn() {
 			found.task.Expect(s.layout.waitAhead(f))
+		}
+		if found.ingestor != nil {
+			found.ingestor.Relink(awaited[f.identity])
 		}
 	}
 }

@@ -13,6 +13,10 @@ import (
 type flow struct {
 	identity revision.Identity
 	from, to []string
+	// left are those of from whose rows give the results their times, and right the others, which only a join has.
+	left, right []string
+	// latest tells a join whose right side is a LATEST table.
+	latest bool
 	// states are the relays whose materialized state it reads.
 	states []string
 	// dated tells an ingestor with TIMESTAMP AT, and redates is node.Redates.
@@ -49,6 +53,11 @@ func (s flowOf) VisitIngestor(plan *revision.Ingestor) *flow {
 
 func (s flowOf) VisitProcessor(plan *revision.Processor) *flow {
 	f := &flow{from: s.consumed(plan.Inputs), to: s.targets(plan.Routes), states: s.read(plan.States)}
+	f.left = f.from
+	join, joins := plan.Operation.(*revision.Join)
+	if joins {
+		f.left, f.right, f.latest = s.consumed(plan.Inputs[:join.Right]), s.consumed(plan.Inputs[join.Right:]), join.Match == revision.JoinMatchLatest
+	}
 	for _, side := range node.SideRelays(plan.Operation) {
 		f.to = append(f.to, s.names(side)...)
 	}
@@ -57,6 +66,7 @@ func (s flowOf) VisitProcessor(plan *revision.Processor) *flow {
 
 func (s flowOf) VisitEmitter(plan *revision.Emitter) *flow {
 	f := &flow{from: s.consumed(plan.Inputs), states: s.read(plan.States)}
+	f.left = f.from
 	if plan.OnError.Action == revision.ErrorActionSend {
 		f.to = s.names(plan.OnError.Relay)
 	}

@@ -213,17 +213,46 @@ func (l *layout) waitAhead(source flow) (longest time.Duration) {
 	return longest
 }
 
-// ingestorsBefore lists the ingestors upstream of a step, and reports whether any step there redates its rows. The list ends
-// at such a step, unless it is for another one: the TTL of a total must know of every outage.
-func (l *layout) ingestorsBefore(f flow) (ingestors []*flow, redated bool) {
-	walk(f.from, l.producers, func(before *flow) []string {
+// ingestorsBefore lists the ingestors upstream of some inputs of a step, and reports whether any step there redates its rows.
+// The list ends at such a step, and leaves out the right sides of joins, unless it is for another one: the TTL of a total must
+// know of every outage.
+func (l *layout) ingestorsBefore(f flow, inputs []string) (ingestors []*flow, redated bool) {
+	walk(inputs, l.producers, func(before *flow) []string {
 		if before.identity.Kind == revision.NodeKindIngestor {
 			ingestors = append(ingestors, before)
 		}
-		if redated = redated || before.redates; before.redates && !f.redates {
+		redated = redated || before.redates
+		switch {
+		case f.redates:
+			return before.from
+		case before.redates:
 			return nil
 		}
-		return before.from
+		return before.left
 	})
 	return ingestors, redated
+}
+
+// awaited returns the steps that a join may wait for in a way that no watermark shows, so that a pause could last for ever:
+// those upstream of a LATEST table, and of materialized state that rows wait for on their way to a join.
+func (l *layout) awaited() map[revision.Identity]bool {
+	var joined, tables []string
+	for _, f := range l.flows {
+		if f.right != nil {
+			joined = append(joined, f.from...)
+		}
+		if f.latest {
+			tables = append(tables, f.right...)
+		}
+	}
+	walk(joined, l.producers, func(before *flow) []string {
+		tables = append(tables, before.states...)
+		return before.from
+	})
+	steps := map[revision.Identity]bool{}
+	walk(tables, l.producers, func(before *flow) []string {
+		steps[before.identity] = true
+		return slices.Concat(before.from, before.states)
+	})
+	return steps
 }

@@ -21,13 +21,9 @@ type remoteWatermarks map[string]map[string]*watermark.Remote
 // followSources tells the tasks of a snapshot their sources on all nodes, and returns the remote watermarks among those.
 func (s *Snapshot) followSources(present remoteWatermarks, read func()) remoteWatermarks {
 	next := remoteWatermarks{}
-	for _, f := range s.layout.flows {
-		found, runs := s.byID[f.identity]
-		if !runs || s.layout.needs[f.identity] == 0 {
-			continue
-		}
+	follow := func(f flow, inputs []string) node.Followed {
 		var sources []node.Source
-		ingestors, redated := s.layout.ingestorsBefore(f)
+		ingestors, redated := s.layout.ingestorsBefore(f, inputs)
 		for _, before := range ingestors {
 			ingestor, name := before.identity, partition.Declared(before.identity.Name)
 			for _, host := range s.layout.hosts[ingestor] {
@@ -38,7 +34,13 @@ func (s *Snapshot) followSources(present remoteWatermarks, read func()) remoteWa
 				}
 			}
 		}
-		found.task.Follow(sources, redated)
+		return node.Followed{Sources: sources, Redated: redated}
+	}
+	for _, f := range s.layout.flows {
+		found, runs := s.byID[f.identity]
+		if runs && s.layout.needs[f.identity] != 0 {
+			found.task.Follow(follow(f, f.left), follow(f, f.right))
+		}
 	}
 	return next
 }
@@ -92,10 +94,11 @@ func (d *Domain) watchSources(ctx context.Context) {
 	}
 }
 
-// awaitsSources reports whether a task holds rows whose time depends on the progress of other nodes.
+// awaitsSources reports whether a task holds rows whose time depends on the progress of other nodes. A join learns that
+// from its barriers.
 func (s *Snapshot) awaitsSources() bool {
 	return len(s.remoteWatermarks) > 0 && slices.ContainsFunc(s.Tasks, func(t *node.Task) bool {
-		return s.layout.needs[t.Identity()] != 0 && t.Retains() > 0
+		return s.layout.needs[t.Identity()] != 0 && !t.Joins() && t.Retains() > 0
 	})
 }
 

@@ -11,7 +11,7 @@ import (
 	"nervix/runtime/relay"
 )
 
-// barrier carries the watermark from the sources to one window processor, behind the rows that were read before it.
+// barrier carries the watermark from the sources to one window processor or join, behind the rows that were read before it.
 //
 // It visits the tasks upstream in the order of the flow. It stays at each until the rows that the task had at its
 // arrival have gone on. A watermark inside the batches would not do: a route flushes each branch by itself, a filter
@@ -19,7 +19,7 @@ import (
 //
 // The task that it visits owns it.
 type barrier struct {
-	hops []hop // that are left; the last one is the window processor, or an outlet on its way
+	hops []hop // that are left; the last one is its sender, or an outlet on its way
 	// Barrier is what it has learnt so far, and what goes to other cluster nodes. Windows that are not aligned only
 	// need to know that no row is still on its way.
 	message.Barrier
@@ -28,7 +28,7 @@ type barrier struct {
 
 	stage  int
 	fences []func() bool // of the stage
-	// arrived is read and written by the window processor alone.
+	// arrived is read and written by its sender alone.
 	arrived bool
 	// done is closed at the arrival, unless it is nil.
 	done chan struct{}
@@ -79,8 +79,11 @@ func (t *Task) passBarriers() {
 
 // stages are the places of a task where rows wait, in the order in which rows pass them.
 var stages = [...]func(*barrier, *Task){
-	(*barrier).remote, (*barrier).queued, (*barrier).collected, (*barrier).retained, (*barrier).unsent, (*barrier).routed,
+	(*barrier).remote, (*barrier).source, (*barrier).queued, (*barrier).collected, (*barrier).retained, (*barrier).unsent, (*barrier).routed,
 }
+
+// hastyStages are those of a barrier that pauses sources. Behind a long flush it would come when the memory is full.
+const hastyStages = 2
 
 // advance reports whether the barrier has passed all stages of a task.
 func (b *barrier) advance(t *Task) bool {
@@ -88,7 +91,7 @@ func (b *barrier) advance(t *Task) bool {
 		if b.fences = slices.DeleteFunc(b.fences, func(passed func() bool) bool { return passed() }); len(b.fences) > 0 {
 			return false
 		}
-		if b.stage == len(stages) {
+		if b.stage == len(stages) || b.stage == hastyStages && b.Side != nil && b.Side.Pause != nil {
 			return true
 		}
 		stages[b.stage](b, t)
@@ -96,15 +99,20 @@ func (b *barrier) advance(t *Task) bool {
 	}
 }
 
-func (b *barrier) queued(t *Task) {
+func (b *barrier) source(t *Task) {
 	origin, originates := t.work.(operator.Origin)
 	switch {
+	case originates && b.Side != nil:
+		origin.Heed(b.Side)
 	case !b.Aligned:
 	case originates:
 		origin.Mark(&b.Barrier)
 	case len(t.inputs) == 0 || t.redates():
 		b.Mark = min(b.Mark, t.env.Clock.Now()) // a generator, or a total
 	}
+}
+
+func (b *barrier) queued(t *Task) {
 	until := t.worked + t.backlog()
 	b.fences = append(b.fences, func() bool { return t.worked >= until || t.backlog() == 0 })
 }
@@ -133,6 +141,9 @@ func (b *barrier) retained(t *Task) {
 			if !t.overtaken {
 				b.Held = min(b.Held, t.stateful.Earliest())
 			}
+		}
+		if b.Side != nil {
+			b.Side.Behind = b.Side.Behind || c.outbox.Failing() || !t.Joins() && t.awaitsEnd()
 		}
 		c.mu.Unlock()
 		b.fences = append(b.fences, c.outbox.Fence())

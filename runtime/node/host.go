@@ -51,6 +51,9 @@ func (h *Host) SourcesStarted() bool {
 // NeedsMarks reports whether a step downstream needs the watermark of every row. It is safe for concurrent use.
 func (h *Host) NeedsMarks() bool { return h.task().isAsked(needsMarks) }
 
+// NeedsWatermark reports whether a step downstream follows the watermark. It is safe for concurrent use.
+func (h *Host) NeedsWatermark() bool { return h.task().isAsked(needsWatermark) }
+
 // Watch returns what must be told whenever the operation waits.
 func (h *Host) Watch() *stopwatch.Watch { return h.watch }
 

@@ -21,7 +21,7 @@ func (b *processorBuilder) VisitJoin(plan *revision.Join) operator.Transform {
 	b.input, b.right = schemas.Right, schemas.Right // the WHERE of an input reads its own rows
 	b.Inputs(b.plan.Inputs[plan.Right:], b.plan.Detached, b.env.Clock)
 	b.input, b.failsSides = schemas.Input, true
-	b.task.needs = needsOf{}.VisitJoin(plan)
+	b.task.needs, b.task.sides = needsOf{}.VisitJoin(plan), newSides(b.task, plan, leftInputs)
 	if plan.Match != revision.JoinMatchWithin {
 		b.task.positions = []ack.Position{}
 	}

@@ -11,8 +11,9 @@ type Needs uint32
 const (
 	// needsPositions asks that a repeated row has the position of its first copy.
 	needsPositions Needs = 1 << iota
-	// needsProgress asks when the sources stall, and needsMarks for the watermark of every row.
+	// needsProgress asks when the sources stall, needsWatermark for their watermarks, and needsMarks for that of every row.
 	needsProgress
+	needsWatermark
 	needsMarks
 )
 
@@ -33,7 +34,6 @@ func (needsOf) VisitGenerator(*revision.Generator) Needs       { return 0 }
 func (needsOf) VisitInference(*revision.Inference) Needs       { return 0 }
 func (needsOf) VisitReorderer(*revision.Reorderer) Needs       { return needsPositions }
 func (needsOf) VisitCorrelator(*revision.Correlator) Needs     { return needsPositions }
-func (needsOf) VisitJoin(*revision.Join) Needs                 { return needsPositions | needsProgress }
 func (needsOf) VisitGuest(*revision.Guest) Needs               { return needsPositions }
 
 func (needsOf) VisitWindowProcessor(plan *revision.WindowProcessor) Needs {
@@ -45,7 +45,14 @@ func (needsOf) VisitWindowProcessor(plan *revision.WindowProcessor) Needs {
 		needs |= needsProgress
 	}
 	if plan.Alignment != nil {
-		needs |= needsMarks
+		needs |= needsWatermark | needsMarks
 	}
 	return needs
+}
+
+func (needsOf) VisitJoin(plan *revision.Join) Needs {
+	if plan.Match == revision.JoinMatchLatest && plan.TTL == 0 {
+		return needsPositions | needsProgress
+	}
+	return needsPositions | needsProgress | needsWatermark
 }

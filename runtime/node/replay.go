@@ -172,6 +172,10 @@ func (t *Task) due(urgent bool) (earliest int64, found bool) {
 	if w, is := transformOf[*windowProcessor](t); is && urgent {
 		at, pending = w.urgentDeadline(t.clock.Now())
 	}
+	join, joins := t.sides.(*sides)
+	if joins && urgent {
+		at, pending = join.urgentDeadline(t.clock.Now())
+	}
 	note(at, pending)
 	for b := range t.buffers() {
 		note(b.buffer.Deadline())
@@ -190,9 +194,10 @@ func (t *Task) Left() (retained, waiting int) {
 	return t.unfinished(), waiting
 }
 
-// unfinished returns the rows of the state that have yet to leave in a result. A total that never closes has none.
+// unfinished returns the rows of the state that have yet to leave in a result. A total that never closes has none,
+// and a join releases its own at the end.
 func (t *Task) unfinished() int {
-	if w, is := transformOf[*windowProcessor](t); is && w.endless() {
+	if w, is := transformOf[*windowProcessor](t); is && w.endless() || t.Joins() {
 		return 0
 	}
 	retained, _ := t.holds()

@@ -1,6 +1,333 @@
 package node
 
-import "nervix/runtime/node/operator"
+import (
+	"math"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"nervix/generated/message"
+	"nervix/generated/revision"
+	"nervix/runtime/clock"
+	"nervix/runtime/node/operator"
+	"nervix/runtime/watermark"
+)
+
+const (
+	// briskProbe is the wall time between two barriers while rows wait for a table, or sources are paused.
+	briskProbe = 50 * time.Millisecond
+	// mostAhead is how far a source may be ahead of the slowest one while the buffer is full.
+	mostAhead = int64(10 * time.Second)
+	// never is the time of what is not due, and of a wish for nothing.
+	never = int64(math.MaxInt64)
+)
+
+// sides sends the barriers of a join. It belongs to the goroutine of its task.
+//
+// Two kinds go through each side. One follows the rows, and tells the time of the side. The other overtakes them, and
+// pauses sources while the buffer is full.
+type sides struct {
+	task       *Task
+	plan       *revision.Join
+	leftInputs int
+	// right is what feeds the right side. The task has that of the left one.
+	right atomic.Pointer[upstream]
+	each  [2]side
+	// latest is what Latest returns.
+	latest map[int64]int64
+	// wish is the last one, for a replay.
+	wish *operator.Wish
+	// rows are those of the last wish, and lastRows is when they were seen to grow.
+	rows     [2]uint64
+	lastRows int64
+	// ended tells that a replay has no more input, and told that the join knows.
+	ended, told bool
+}
+
+type side struct {
+	timing, pausing trip
+	marks           watermark.Side
+	shown           operator.SideTime
+	// rows are those that both sides had brought when the last barrier was sent. stirred tells that a replay has moved on since.
+	rows    [2]uint64
+	stirred bool
+	// reached is the time that the last barrier has promised, and advancing tells that it is later than the one before.
+	reached   int64
+	advancing bool
+	// idle is when a source that stays silent becomes idle.
+	idle int64
+	// mark is the watermark of the slowest source, whatever rows wait on the way.
+	mark    int64
+	slowest string
+	// paused tells that the last barrier has asked for a pause.
+	paused bool
+}
+
+// trip is the last barrier of a kind through a side.
+type trip struct {
+	barrier *barrier // nil once it was read
+	from    *upstream
+	sent    int64
+	// rested is the earliest time for the next one.
+	rested int64
+}
+
+// over reports whether the barrier has arrived, or never will: a change of the graph may have ended the task at which it stood.
+func (t *trip) over(from *upstream) bool {
+	return t.from != from || t.barrier != nil && t.barrier.arrived
+}
+
+func newSides(task *Task, plan *revision.Join, leftInputs int) *sides {
+	s := &sides{task: task, plan: plan, leftInputs: leftInputs, latest: map[int64]int64{}, lastRows: watermark.None}
+	s.right.Store(task.upstream.Load())
+	for i := range s.each {
+		s.each[i] = side{shown: operator.SideTime{Time: watermark.None, CaughtUp: watermark.None}, reached: watermark.None, mark: watermark.None}
+	}
+	return s
+}
 
 // Sides implements operator.Host.
 func (h *Host) Sides() operator.Sides { return h.sides }
+
+func (s *sides) from(side int) *upstream {
+	if side == operator.Left {
+		return s.task.upstream.Load()
+	}
+	return s.right.Load()
+}
+
+func (s *sides) Dated(side int) bool {
+	from := s.from(side)
+	return len(from.sources) > 0 && !from.arrivals && !from.redated
+}
+
+func (s *sides) Latest() map[int64]int64 { return s.latest }
+
+func (s *sides) Resume(latest map[int64]int64) {
+	if latest != nil {
+		s.latest = latest
+	}
+}
+
+// timed reports whether the join follows the time of a side.
+func (s *sides) timed(side int) bool {
+	return s.plan.Match != revision.JoinMatchLatest || side == operator.Left && s.plan.TTL > 0
+}
+
+func (s *sides) span(wall time.Duration) int64 { return s.task.host.DomainTime(wall) }
+
+func (s *sides) Deadline(wish *operator.Wish) (int64, bool) {
+	s.wish = wish
+	if s.ended {
+		return math.MinInt64, !s.told
+	}
+	due := never
+	for i := range s.each {
+		due = min(due, s.timingDue(i, wish), s.pausingDue(i, wish))
+	}
+	return due, due != never
+}
+
+// timingDue returns when the barrier that tells the time of a side is to be read or sent.
+func (s *sides) timingDue(i int, wish *operator.Wish) int64 {
+	at := &s.each[i]
+	last, wanted := &at.timing, wish.Time[i]
+	if !s.timed(i) {
+		wanted = wish.CaughtUp
+	}
+	switch {
+	case !s.timed(i) && i == operator.Left:
+		return never
+	case last.over(s.from(i)):
+		return math.MinInt64
+	case last.barrier != nil:
+		return never
+	case s.task.env.Replayed && (at.stirred || wish.Rows != at.rows) && clock.Sub(wanted, 1) <= s.task.clock.Now():
+		return math.MinInt64 // the clock may stand still
+	}
+	wait := s.span(usualProbe)
+	switch {
+	case wanted != never && (!s.timed(i) || wish.Rows[i] != at.rows[i] || wish.Over):
+		wait = s.span(briskProbe)
+	case wish.Rows == at.rows:
+		wait = max(wait, min(clock.Sub(last.sent, s.lastRows)/4, s.span(longestProbe)))
+	}
+	due := clock.Add(last.sent, wait)
+	if wanted != never && s.timed(i) {
+		due = min(due, at.expected(wanted))
+	}
+	return max(due, last.rested)
+}
+
+// expected returns when the side comes to a time if its sources go on as they did.
+func (at *side) expected(time int64) int64 {
+	if at.advancing {
+		return min(at.idle, clock.Add(at.timing.sent, clock.Sub(time, at.reached)))
+	}
+	return at.idle
+}
+
+// pausingDue is timingDue for the other barrier. The first one ends the pauses of a predecessor.
+func (s *sides) pausingDue(i int, wish *operator.Wish) int64 {
+	at := &s.each[i]
+	switch last := &at.pausing; {
+	case s.task.env.Replayed || i == operator.Right && s.plan.Match == revision.JoinMatchLatest:
+		return never
+	case last.over(s.from(i)):
+		return math.MinInt64
+	case last.barrier != nil:
+		return never
+	case at.paused != s.pauses(i, wish):
+		return last.rested
+	case wish.Over:
+		return max(last.rested, clock.Add(last.sent, s.span(briskProbe)))
+	}
+	return never
+}
+
+func (s *sides) pauses(i int, wish *operator.Wish) bool { return wish.Over && wish.Larger == i }
+
+func (s *sides) Read(now int64, wish *operator.Wish) (times [2]operator.SideTime) {
+	if s.ended {
+		s.told = true
+		return [2]operator.SideTime{{Time: never, CaughtUp: never}, {Time: never, CaughtUp: never}}
+	}
+	if wish.Rows != s.rows || s.lastRows == watermark.None {
+		s.rows, s.lastRows = wish.Rows, now
+	}
+	for i := range s.each {
+		at := &s.each[i]
+		b := s.take(&at.timing, i, now)
+		if b != nil {
+			s.accept(i, b, wish)
+		}
+		b = s.take(&at.pausing, i, now)
+		if b != nil {
+			at.follow(new(watermark.Side).Join(b.Side.Readings, s.question(i, &at.pausing, wish)), b)
+		}
+	}
+	for i := range s.each {
+		at := &s.each[i]
+		if s.timingDue(i, wish) <= now {
+			at.rows, at.stirred = wish.Rows, false
+			s.send(&at.timing, i, now, wish, nil)
+		}
+		if s.pausingDue(i, wish) <= now {
+			at.paused = s.pauses(i, wish)
+			s.send(&at.pausing, i, now, wish, s.pause(at.paused))
+		}
+		times[i] = at.shown
+	}
+	return times
+}
+
+// take returns the barrier of a trip once it has arrived.
+func (s *sides) take(t *trip, i int, now int64) *barrier {
+	b := t.barrier
+	if b == nil || !b.arrived || t.from != s.from(i) {
+		return nil
+	}
+	t.barrier, t.rested = nil, clock.Add(now, s.span(shortestProbe+10*b.cost))
+	return b
+}
+
+func (s *sides) send(t *trip, i int, now int64, wish *operator.Wish, pause *message.SourcePause) {
+	from := s.from(i)
+	probe := &message.SideProbe{Join: s.task.unit.Name, Side: uint8(i), Pause: pause}
+	for at, name := range from.names {
+		latest, known := s.latest[name]
+		if !known {
+			latest = watermark.None
+		}
+		// Rows are saved with their times, and may be ahead of the last barrier.
+		if !from.ownTimes() && s.timed(i) {
+			latest = max(latest, latestRow(wish, i))
+		}
+		if latest != watermark.None && !slices.Contains(from.names[:at], name) {
+			probe.Resume = append(probe.Resume, message.SourceLatest{Ingestor: name, Latest: latest})
+		}
+	}
+	b := &barrier{hops: from.hops, Barrier: message.Barrier{Aligned: s.timed(i), Mark: watermark.Any, Held: never, Side: probe}}
+	*t = trip{barrier: b, from: from, sent: now}
+	b.send()
+}
+
+func latestRow(wish *operator.Wish, i int) int64 {
+	if wish.Latest[i] == 0 {
+		return watermark.None
+	}
+	return wish.Latest[i]
+}
+
+// pause returns which sources of a side shall pause.
+func (s *sides) pause(on bool) *message.SourcePause {
+	switch {
+	case !on:
+		return &message.SourcePause{Above: never}
+	case s.plan.Match == revision.JoinMatchLatest:
+		return &message.SourcePause{Above: watermark.None}
+	}
+	slowest := &s.each[operator.Right]
+	if s.each[operator.Left].mark < slowest.mark {
+		slowest = &s.each[operator.Left]
+	}
+	return &message.SourcePause{Above: clock.Add(slowest.mark, mostAhead), Awaited: slowest.slowest}
+}
+
+// question lets left sources idle only while the buffer is full, so that a silent left side does not stop the right one.
+func (s *sides) question(i int, t *trip, wish *operator.Wish) watermark.Question {
+	q := watermark.Question{Sent: t.sent, Idle: never, Latest: latestRow(wish, i)}
+	if s.plan.Match != revision.JoinMatchLatest && (i == operator.Right || wish.Over) {
+		q.Idle = s.plan.Idle
+	}
+	return q
+}
+
+// follow notes the slowest source.
+func (at *side) follow(answer watermark.Answer, b *barrier) {
+	at.mark, at.slowest = timeOf(answer.Next, b), answer.Slowest
+}
+
+// timeOf adds the generators and totals that a barrier has met to the watermark of the sources. A side that has delivered
+// nothing has no time: an endpoint cannot tell "not yet" from "never".
+func timeOf(mark int64, b *barrier) int64 {
+	mark = min(mark, b.Mark)
+	if mark == watermark.Any {
+		return watermark.None
+	}
+	return mark
+}
+
+// accept takes over what a barrier has shown that came behind the rows.
+func (s *sides) accept(i int, b *barrier, wish *operator.Wish) {
+	at := &s.each[i]
+	answer := at.marks.Join(b.Side.Readings, s.question(i, &at.timing, wish))
+	if !s.timed(i) {
+		at.shown.Slowest = answer.Lagging
+		if answer.CaughtUp == watermark.None || b.Side.Behind {
+			return
+		}
+		at.shown.CaughtUp = answer.CaughtUp
+		if s.task.env.Replayed {
+			at.shown.CaughtUp++ // nothing is read while the graph works
+		}
+		return
+	}
+	at.follow(answer, b)
+	at.shown.Time, at.shown.Slowest = min(timeOf(answer.Mark, b), b.Held), answer.Slowest
+	reached := min(at.mark, b.Held)
+	at.reached, at.advancing, at.idle = reached, reached > at.reached, never
+	if answer.Idling != watermark.Any {
+		at.idle = clock.Add(at.timing.sent, answer.Idling)
+	}
+	for _, r := range b.Side.Readings {
+		latest, name := r.Progress.Latest, SourceNumber(r.Progress.Ingestor)
+		if r.Progress.Busy {
+			latest = min(latest, r.Progress.Mark) // later rows may fail, and come again
+		}
+		before, known := s.latest[name]
+		if latest != watermark.None && (!known || latest > before) {
+			s.latest[name] = latest
+		}
+	}
+}

@@ -79,12 +79,11 @@ type Task struct {
 	forSubscribers bool
 	// needs are those of the task, and asked those of the tasks downstream. See Link.
 	needs    Needs
-	followed []Source
-	redated  bool
+	followed [2]Followed
 	asked    atomic.Uint32
-	counted  atomic.Bool // another task has asked for positions
-	upstream atomic.Pointer[upstream]
-	sides    operator.Sides // of a join
+	counted  atomic.Bool              // another task has asked for positions
+	upstream atomic.Pointer[upstream] // that of its left side, for a join
+	sides    operator.Sides           // of a join
 	barriers barriers
 	worked   int // what was taken from the backlog so far
 

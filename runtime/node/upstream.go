@@ -3,6 +3,7 @@ package node
 import (
 	"cmp"
 	"slices"
+	"sync/atomic"
 
 	"github.com/zeebo/xxh3"
 
@@ -11,13 +12,15 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// upstream is what feeds a task. It never changes.
+// upstream is what feeds a task, or one side of a join. It never changes.
 type upstream struct {
 	hops    []hop // in the order of the flow; the last one is the task
 	sources []watermark.Progress
 	names   []int64 // hashes of those of the sources, which are stored
 	// undated tells that no source has TIMESTAMP AT. Marks do not show that behind a step that stores its rows.
 	undated bool
+	// arrivals tells that some source has none.
+	arrivals bool
 	// redated tells that a step on the way gives its rows new times.
 	redated bool
 }
@@ -29,9 +32,18 @@ type Source struct {
 	Dated    bool
 }
 
-// Follow tells a task all of its sources, since Link finds only those whose rows stay on this cluster node. It counts
-// from the next Link on. redated tells that Redates holds for a step between them and the task.
-func (t *Task) Follow(sources []Source, redated bool) { t.followed, t.redated = sources, redated }
+// Followed are the sources before some inputs of a task. Redated tells that Redates holds for a step between.
+type Followed struct {
+	Sources []Source
+	Redated bool
+}
+
+// Follow tells a task all of its sources, since Link finds only those whose rows stay on this cluster node. A join gets
+// those of each side. It counts from the next Link on.
+func (t *Task) Follow(followed ...Followed) { copy(t.followed[:], followed) }
+
+// SourceNumber returns the hash under which the time of an ingestor is stored.
+func SourceNumber(name string) int64 { return int64(xxh3.HashString(name)) }
 
 // Progress returns that of an ingestor; nil for other nodes.
 func (t *Task) Progress() *watermark.Source {
@@ -51,15 +63,21 @@ func Link(tasks []*Task) {
 		if t.needs == 0 {
 			continue
 		}
-		found, before := t.findUpstream(publishers), t.upstream.Load()
-		for _, h := range found.hops {
-			asked[h.task] |= t.needs
-			counted[h.task] = counted[h.task] || h.task != t && t.needs&needsPositions != 0
+		link := func(kept *atomic.Pointer[upstream], inputs []*input, followed Followed) {
+			found := t.findUpstream(publishers, inputs, followed)
+			for _, h := range found.hops {
+				asked[h.task] |= t.needs
+				counted[h.task] = counted[h.task] || h.task != t && t.needs&needsPositions != 0
+			}
+			if !found.equal(kept.Load()) {
+				kept.Store(found)
+				t.wakeUp()
+			}
 		}
-		same := func(a, b hop) bool { return a.task == b.task && slices.Equal(a.relays, b.relays) }
-		if !slices.EqualFunc(found.hops, before.hops, same) || !slices.Equal(found.sources, before.sources) || found.undated != before.undated || found.redated != before.redated {
-			t.upstream.Store(found)
-			t.wakeUp()
+		link(&t.upstream, t.leftInputs(), t.followed[operator.Left])
+		join, is := t.sides.(*sides)
+		if is {
+			link(&join.right, t.inputs[join.leftInputs:], t.followed[operator.Right])
 		}
 	}
 	for _, t := range tasks {
@@ -98,12 +116,23 @@ func publishersOf(tasks []*Task) map[*relay.Relay][]*Task {
 // isAsked reports whether the task or one downstream has a need.
 func (t *Task) isAsked(need Needs) bool { return (t.needs|Needs(t.asked.Load()))&need != 0 }
 
-func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task) *upstream {
-	found, leading := &upstream{undated: true, redated: t.redated}, map[*Task][]*relay.Relay{}
+// leftInputs returns the inputs whose rows give the results their times. Only a join has others.
+func (t *Task) leftInputs() []*input {
+	join, is := t.sides.(*sides)
+	if is {
+		return t.inputs[:join.leftInputs]
+	}
+	return t.inputs
+}
+
+func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task, own []*input, followed Followed) *upstream {
+	found, leading := &upstream{undated: true, redated: followed.Redated}, map[*Task][]*relay.Relay{}
 	var visit func(at *Task)
 	visit = func(at *Task) {
-		inputs := at.inputs
-		if at != t && at.redates() {
+		inputs := at.leftInputs()
+		if at == t {
+			inputs = own
+		} else if at.redates() {
 			inputs = nil
 		}
 		for _, in := range inputs {
@@ -127,7 +156,7 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task) *upstream {
 		}
 	}
 	visit(t)
-	for _, source := range t.followed {
+	for _, source := range followed.Sources {
 		found.add(source)
 	}
 	for i := range found.hops {
@@ -136,10 +165,16 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task) *upstream {
 	return found
 }
 
+func (u *upstream) equal(other *upstream) bool {
+	same := func(a, b hop) bool { return a.task == b.task && slices.Equal(a.relays, b.relays) }
+	return slices.EqualFunc(u.hops, other.hops, same) && slices.Equal(u.sources, other.sources) &&
+		u.undated == other.undated && u.arrivals == other.arrivals && u.redated == other.redated
+}
+
 func (u *upstream) add(s Source) {
-	u.undated = u.undated && !s.Dated
+	u.undated, u.arrivals = u.undated && !s.Dated, u.arrivals || !s.Dated
 	if !slices.Contains(u.sources, s.Progress) {
-		u.sources, u.names = append(u.sources, s.Progress), append(u.names, int64(xxh3.HashString(s.Name)))
+		u.sources, u.names = append(u.sources, s.Progress), append(u.names, SourceNumber(s.Name))
 	}
 }
 

@@ -73,10 +73,6 @@ const (
 	longestProbe  = 10 * time.Second
 )
 
-// unsetClock is the distance from the other sources at which the time of an idle one is no delay, but a clock
-// that nobody has set.
-const unsetClock = int64(365 * 24 * time.Hour)
-
 // mostEmissions bounds the rows of a batch of results. Time closes no further window once it has so many.
 const mostEmissions = 4096
 
@@ -165,7 +161,7 @@ func (w *windowProcessor) closeDue(ctx context.Context, now int64) bool {
 	w.probe = probe{}
 	if !w.overdue() && w.wantsProbe(now) {
 		b := &barrier{hops: from.hops, Barrier: message.Barrier{
-			Window: w.task.identity.Name, Aligned: w.plan.Alignment != nil, Mark: watermark.Any, Held: math.MaxInt64, Floor: clock.Sub(w.windows.Latest, unsetClock),
+			Window: w.task.identity.Name, Aligned: w.plan.Alignment != nil, Mark: watermark.Any, Held: math.MaxInt64, Floor: clock.Sub(w.windows.Latest, watermark.UnsetClock),
 		}}
 		w.probe = probe{b, from, w.windows.Running, w.windows.OwnWatermark(now)}
 		b.send()

@@ -8,7 +8,12 @@ import (
 )
 
 // awaitsEnd reports whether the task has windows that only the end of a replay's input closes, and has not closed them.
+// A join awaits it too, to release the left rows that it still stores.
 func (t *Task) awaitsEnd() bool {
+	join, joins := t.sides.(*sides)
+	if joins {
+		return !join.ended
+	}
 	w, is := transformOf[*windowProcessor](t)
 	return is && w.plan.UntilEnd && !w.concluded
 }
@@ -45,6 +50,12 @@ func (t *Task) heldOpen() bool {
 
 // Conclude emits some of the windows that NextToConclude has found, and reports whether more are left.
 func (t *Task) Conclude(ctx context.Context) (more bool) {
+	join, joins := t.sides.(*sides)
+	if joins {
+		join.ended = true
+		t.wakeUp()
+		return false
+	}
 	w, _ := transformOf[*windowProcessor](t)
 	t.changeState(ctx, func() {
 		now := t.clock.Now()

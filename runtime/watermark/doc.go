@@ -10,5 +10,8 @@
 // The connector says what it reads, and the ingestor which times the rows had. The package knows no graph: a barrier
 // of package node carries the answers behind the rows that were read before.
 //
+// A join also asks what a source has caught up with: a time at which its system held nothing that is still unsettled.
+// Side makes the time of a side from the answers.
+//
 // In a cluster a Remote stands for a source on another node, and Listeners joins the sources of one endpoint.
 package watermark

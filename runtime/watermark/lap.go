@@ -6,17 +6,18 @@ import "nervix/runtime/clock"
 // that the survey saw. If they brought no row, the partition counts as if that survey had found it empty.
 //
 // A busy partition always has records to read. Without laps, one whose records are filtered, refused or skipped would
-// hold the watermark for ever, and its source would seem to read a backlog.
+// hold the watermark for ever, and its source would seem to read a backlog. Nor would it ever catch up.
 func (s *Source) Lap(number int32) (end func()) {
 	var p *partition
 	var groups uint64
-	var bound, began int64
+	var bound, began, asked int64
 	s.update(func() {
 		p = s.partition(number)
-		groups, bound, began = p.done, s.bound, s.at
+		groups, bound, began, asked = p.done, s.bound, s.at, s.arrears.asked
 	})
 	return func() {
 		s.update(func() {
+			s.arrears.settle(number, asked)
 			if p.groups != groups || bound == Any {
 				return
 			}

@@ -19,6 +19,9 @@ const (
 	// Undated is the mark of a row that has the time of its arrival. A node of release 3 reads it much like None.
 	Undated = None + 1
 
+	// Unknown stands in a report for the partitions that have records to read while nobody can tell.
+	Unknown int32 = -1
+
 	// current is the age up to which rows are no backlog. It covers times that are cut to whole seconds.
 	current = int64(2 * time.Second)
 	// paceSpan is the time over which the progress of event time is compared with that of domain time.
@@ -48,6 +51,8 @@ type Source struct {
 	// dated tells that rows bring their own times. Otherwise they have that of their arrival.
 	dated  bool
 	wanted atomic.Bool
+	// awaited tells that a join waits for the source to catch up.
+	awaited atomic.Bool
 
 	mu      sync.Mutex
 	causes  Cause
@@ -59,13 +64,16 @@ type Source struct {
 	lanes      map[lane]int32
 	// latest is the latest time of all partitions, and since the running time at which it was read.
 	latest, since int64
-	pace          pace
-	attempts      list.List // the latest time at the beginning of each; see Attempt
+	// heard is the running time of the last row, or of the end of the last cause.
+	heard    int64
+	pace     pace
+	attempts list.List // the latest time at the beginning of each; see Attempt
 	// surveyed tells that the connector reports by Survey; bound and behind are its last report.
 	surveyed bool
 	bound    int64
 	behind   []int32
 	quiet    int64 // that of the partition whose lap ended last
+	arrears  arrears
 	given    int64 // no watermark that was given so far is later
 }
 
@@ -116,12 +124,12 @@ type passed struct {
 func New(on clock.Clock, dated bool) *Source {
 	return &Source{
 		run: rand.Uint64() | 1, clock: on, dated: dated, causes: Starting, at: on.Now(), partitions: map[int32]*partition{},
-		lanes: map[lane]int32{}, latest: None, bound: None, quiet: None, given: None, pace: pace{began: None, live: None},
+		lanes: map[lane]int32{}, latest: None, bound: None, quiet: None, given: None, arrears: arrears{asked: None}, pace: pace{began: None, live: None},
 	}
 }
 
 // Open begins a source that has nothing to start, at the present time of its clock.
-func (s *Source) Open() { s.causes, s.at = 0, s.clock.Now() }
+func (s *Source) Open() { s.causes, s.at, s.heard = 0, s.clock.Now(), s.clock.Now() }
 
 // Want tells whether any window depends on the source.
 func (s *Source) Want(on bool) { s.wanted.Store(on) }
@@ -129,8 +137,14 @@ func (s *Source) Want(on bool) { s.wanted.Store(on) }
 // Dated reports whether rows bring their own times.
 func (s *Source) Dated() bool { return s != nil && s.dated }
 
-// Wanted reports whether the times of rows are to be observed, and partitions surveyed.
+// Wanted reports whether the times of rows are to be observed.
 func (s *Source) Wanted() bool { return s.Dated() && s.wanted.Load() }
+
+// Await tells whether a join waits for the source to catch up, even if its rows have no times of their own.
+func (s *Source) Await(on bool) { s.awaited.Store(on) }
+
+// Watched reports whether the connector shall survey its system.
+func (s *Source) Watched() bool { return s.Wanted() || s != nil && s.awaited.Load() }
 
 // update brings the stall up to the present, then runs a change under the lock.
 func (s *Source) update(change func()) {
@@ -142,6 +156,7 @@ func (s *Source) update(change func()) {
 	now := max(s.at, s.clock.Now())
 	if s.causes != 0 {
 		s.stalled += now - s.at
+		s.heard = now - s.stalled
 	} else if s.dated && (s.reading > 0 || len(s.behind) > 0) {
 		s.stalled += max(0, now-max(s.at, s.pace.live, s.quietUntil(), clock.Add(s.slowest(s.latest), current)))
 	}
@@ -228,7 +243,7 @@ func (s *Source) Observe(number int32, first, last int64, times, marks []int64) 
 				p.running, p.ahead = max(p.running, at), Any
 			}
 		}
-		p.offset, p.groups, p.quiet, s.quiet = last, p.groups+1, None, None
+		p.offset, p.groups, p.quiet, s.quiet, s.heard = last, p.groups+1, None, None, s.at-s.stalled
 		if s.advance(p, p.running); s.surveyed {
 			p.open = append(p.open, passed{last, p.running, p.groups})
 		}
@@ -315,17 +330,18 @@ func Written(at, written int64) int64 {
 // reports them through the returned function. From the first call on, the watermark moves only as far as a
 // report has shown to be safe.
 func (s *Source) Survey() (report func(behind []int32)) {
-	var bound int64
-	s.update(func() { s.surveyed, bound = true, s.idle() })
-	return func(behind []int32) { s.update(func() { s.bound, s.behind = bound, behind }) }
+	var bound, asked int64
+	s.update(func() { s.surveyed, bound, asked = true, s.idle(), s.at })
+	return func(behind []int32) {
+		s.update(func() {
+			s.bound, s.behind = bound, behind
+			s.arrears.report(asked, behind)
+		})
+	}
 }
 
 // Doubt is a report that nobody can tell which partitions have records to read.
-func (s *Source) Doubt() {
-	if s.Dated() {
-		s.Survey()([]int32{-1})
-	}
-}
+func (s *Source) Doubt() { s.Survey()([]int32{Unknown}) }
 
 // Watermark returns the time up to which the source has admitted every row that is not late.
 func (s *Source) Watermark() (mark int64) {

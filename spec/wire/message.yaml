@@ -270,8 +270,34 @@ structs:
       - {name: Latest, type: i64, doc: The latest time that it has read.}
       - {name: Mark, type: i64, doc: Its watermark.}
       - {name: Busy, type: bool, doc: It may still bring rows from before the times of other nodes.}
+  - name: SourceReading
+    doc: What a source tells a join.
+    fields:
+      - {name: Progress, type: ListenerReading, doc: How far in time it has come.}
+      - {name: Listens, type: bool, doc: Other nodes run the same ingestor.}
+      - {name: Silence, type: i64, doc: The domain time for which it has run without a row; 0 while it has records to read.}
+      - {name: Lag, type: i64, doc: The age of the time that it has caught up with; negative without one.}
+  - name: SourceLatest
+    doc: The latest time that an ingestor is known to have read.
+    fields:
+      - {name: Ingestor, type: i64, doc: The hash of its name.}
+      - {name: Latest, type: i64, doc: The time.}
+  - name: SourcePause
+    doc: Tells which sources of a side are too far ahead.
+    fields:
+      - {name: Above, type: i64, doc: The watermark above which a source pauses.}
+      - {name: Awaited, type: string, doc: "The slowest ingestor, which goes on in any case."}
+  - name: SideProbe
+    doc: What a join tells the sources of one side, and learns of them.
+    fields:
+      - {name: Join, type: string, doc: "The join that asks, with its partition."}
+      - {name: Side, type: u8, doc: "0 for the left side, 1 for the right."}
+      - {name: Resume, type: "[]SourceLatest", doc: The times from which sources go on that have started anew.}
+      - {name: Pause, type: "?SourcePause", doc: "With it, the barrier waits for no rows."}
+      - {name: Readings, type: "[]SourceReading", doc: The sources so far.}
+      - {name: Behind, type: bool, doc: A step on the way still owes rows whose sources have settled them.}
   - name: Barrier
-    doc: What a window processor learns on the way from its sources.
+    doc: What a window processor or a join learns on the way from its sources.
     fields:
       - {name: Window, type: string, doc: The processor that asks.}
       - {name: Aligned, type: bool, doc: It asks for the watermark.}
@@ -280,6 +306,7 @@ structs:
       - {name: Floor, type: i64, doc: The time before which an idle source holds nobody back.}
       - {name: Listeners, type: "[]ListenerReading", doc: The endpoints so far.}
       - {name: Passed, type: "[]Passage", doc: The channels so far.}
+      - {name: Side, type: "?SideProbe", doc: Present if a join asks.}
   - name: Probe
     doc: Asks the sender of a channel to send a barrier through all that lies before it.
     fields:

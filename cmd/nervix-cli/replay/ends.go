@@ -7,6 +7,7 @@ import (
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/controlplane/planner"
 	"nervix/generated/revision"
+	"nervix/runtime/node"
 )
 
 // relayUse tells whether a node reads a relay, and whether routes or error policies lead to it.
@@ -44,12 +45,8 @@ func relayUses(of *revision.ExecutionRevision) []relayUse {
 	for _, plan := range nodes[*revision.Processor](of) {
 		read(plan.Inputs, plan.States)
 		route(plan.Routes)
-		if correlator, is := plan.Operation.(*revision.Correlator); is {
-			for _, timeout := range []*uint32{correlator.LeftTimeout, correlator.RightTimeout} {
-				if timeout != nil {
-					uses[*timeout].failed = true
-				}
-			}
+		for _, side := range node.SideRelays(plan.Operation) {
+			uses[side].failed = true
 		}
 	}
 	return uses

@@ -572,6 +572,78 @@ func DrawListenerReading(t *rapid.T, _ int) *message.ListenerReading {
 	}
 }
 
+// SourceReading draws values of any shape.
+func SourceReading() *rapid.Generator[*message.SourceReading] {
+	return rapid.Custom(func(t *rapid.T) *message.SourceReading {
+		return DrawSourceReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSourceReading draws a value that nests freely for depth levels.
+func DrawSourceReading(t *rapid.T, depth int) *message.SourceReading {
+	return &message.SourceReading{
+		Progress: *DrawListenerReading(t, depth-1),
+		Listens:  rapid.Bool().Draw(t, "Listens"),
+		Silence:  rapid.Int64().Draw(t, "Silence"),
+		Lag:      rapid.Int64().Draw(t, "Lag"),
+	}
+}
+
+// SourceLatest draws values of any shape.
+func SourceLatest() *rapid.Generator[*message.SourceLatest] {
+	return rapid.Custom(func(t *rapid.T) *message.SourceLatest {
+		return DrawSourceLatest(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSourceLatest draws a value that nests freely for depth levels.
+func DrawSourceLatest(t *rapid.T, _ int) *message.SourceLatest {
+	return &message.SourceLatest{
+		Ingestor: rapid.Int64().Draw(t, "Ingestor"),
+		Latest:   rapid.Int64().Draw(t, "Latest"),
+	}
+}
+
+// SourcePause draws values of any shape.
+func SourcePause() *rapid.Generator[*message.SourcePause] {
+	return rapid.Custom(func(t *rapid.T) *message.SourcePause {
+		return DrawSourcePause(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSourcePause draws a value that nests freely for depth levels.
+func DrawSourcePause(t *rapid.T, _ int) *message.SourcePause {
+	return &message.SourcePause{
+		Above:   rapid.Int64().Draw(t, "Above"),
+		Awaited: canonicaltest.Text().Draw(t, "Awaited"),
+	}
+}
+
+// SideProbe draws values of any shape.
+func SideProbe() *rapid.Generator[*message.SideProbe] {
+	return rapid.Custom(func(t *rapid.T) *message.SideProbe {
+		return DrawSideProbe(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSideProbe draws a value that nests freely for depth levels.
+func DrawSideProbe(t *rapid.T, depth int) *message.SideProbe {
+	return &message.SideProbe{
+		Join: canonicaltest.Text().Draw(t, "Join"),
+		Side: rapid.Uint8().Draw(t, "Side"),
+		Resume: canonicaltest.List(t, "Resume", 0, max(0, min(3, depth)), func() message.SourceLatest {
+			return *DrawSourceLatest(t, depth-1)
+		}),
+		Pause: canonicaltest.Maybe(t, "Pause", depth > 0, func() *message.SourcePause {
+			return DrawSourcePause(t, depth-1)
+		}),
+		Readings: canonicaltest.List(t, "Readings", 0, max(0, min(3, depth)), func() message.SourceReading {
+			return *DrawSourceReading(t, depth-1)
+		}),
+		Behind: rapid.Bool().Draw(t, "Behind"),
+	}
+}
+
 // Barrier draws values of any shape.
 func Barrier() *rapid.Generator[*message.Barrier] {
 	return rapid.Custom(func(t *rapid.T) *message.Barrier {
@@ -592,6 +664,9 @@ func DrawBarrier(t *rapid.T, depth int) *message.Barrier {
 		}),
 		Passed: canonicaltest.List(t, "Passed", 0, max(0, min(3, depth)), func() message.Passage {
 			return *DrawPassage(t, depth-1)
+		}),
+		Side: canonicaltest.Maybe(t, "Side", depth > 0, func() *message.SideProbe {
+			return DrawSideProbe(t, depth-1)
 		}),
 	}
 }

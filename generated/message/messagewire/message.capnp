@@ -440,8 +440,52 @@ struct ListenerReading {
   # It may still bring rows from before the times of other nodes.
 }
 
+struct SourceReading {
+  # What a source tells a join.
+  progress @0 :ListenerReading;
+  # How far in time it has come.
+  listens @1 :Bool;
+  # Other nodes run the same ingestor.
+  silence @2 :Int64;
+  # The domain time for which it has run without a row; 0 while it has records to read.
+  lag @3 :Int64;
+  # The age of the time that it has caught up with; negative without one.
+}
+
+struct SourceLatest {
+  # The latest time that an ingestor is known to have read.
+  ingestor @0 :Int64;
+  # The hash of its name.
+  latest @1 :Int64;
+  # The time.
+}
+
+struct SourcePause {
+  # Tells which sources of a side are too far ahead.
+  above @0 :Int64;
+  # The watermark above which a source pauses.
+  awaited @1 :Text;
+  # The slowest ingestor, which goes on in any case.
+}
+
+struct SideProbe {
+  # What a join tells the sources of one side, and learns of them.
+  join @0 :Text;
+  # The join that asks, with its partition.
+  side @1 :UInt8;
+  # 0 for the left side, 1 for the right.
+  resume @2 :List(SourceLatest);
+  # The times from which sources go on that have started anew.
+  pause @3 :SourcePause;
+  # With it, the barrier waits for no rows.
+  readings @4 :List(SourceReading);
+  # The sources so far.
+  behind @5 :Bool;
+  # A step on the way still owes rows whose sources have settled them.
+}
+
 struct Barrier {
-  # What a window processor learns on the way from its sources.
+  # What a window processor or a join learns on the way from its sources.
   window @0 :Text;
   # The processor that asks.
   aligned @1 :Bool;
@@ -456,6 +500,8 @@ struct Barrier {
   # The endpoints so far.
   passed @6 :List(Passage);
   # The channels so far.
+  side @7 :SideProbe;
+  # Present if a join asks.
 }
 
 struct Probe {

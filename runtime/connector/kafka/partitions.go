@@ -19,7 +19,7 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// surveyInterval is how often the ends of the partitions are asked for while a window depends on them.
+// surveyInterval is how often the ends of the partitions are asked for while a window or a join depends on them.
 const surveyInterval = 100 * time.Millisecond
 
 // partitions knows how far the members of a source have come in each partition of a topic. It outlives their tenures.
@@ -84,7 +84,7 @@ func (p *partitions) offsets(ctx context.Context, request lister) (map[int32]int
 }
 
 // unknown stands for the partitions that have records to read while nobody can tell.
-var unknown = []int32{-1}
+var unknown = []int32{watermark.Unknown}
 
 // at returns a partition. p.mu is held.
 func (p *partitions) at(number int32) *partition {
@@ -273,6 +273,12 @@ func (p *partitions) beginLaps(behind []int32, ends map[int32]int64) {
 // survey tells the progress of the source which partitions have records to read, until the context ends. Fetches
 // cannot tell: they say nothing of an empty partition, nor of one whose turn has not come.
 func (s *source) survey(ctx context.Context) {
+	progress := s.config.Progress
+	for !progress.Watched() {
+		if !clock.Sleep(ctx, surveyInterval) {
+			return
+		}
+	}
 	client, err := kgo.NewClient(append(s.clientOptions(&watch{}), kgo.MetadataMinAge(topologyAge))...)
 	if err != nil {
 		return // the consumers have the same settings, and report them
@@ -283,8 +289,8 @@ func (s *source) survey(ctx context.Context) {
 	if s.patterned {
 		interval = topologyAge
 	}
-	for progress := s.config.Progress; clock.Sleep(ctx, interval); {
-		if progress.Wanted() {
+	for clock.Sleep(ctx, interval) {
+		if progress.Watched() {
 			report := progress.Survey()
 			// A broker that hangs must not look like one that has nothing.
 			slow := time.AfterFunc(time.Second, func() { report(unknown) })

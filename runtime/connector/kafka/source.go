@@ -87,7 +87,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		s.topic(name)
 	}
 	config.Progress.Stall(watermark.Joining, true)
-	config.Progress.Survey()(unknown)
+	config.Progress.Doubt()
 	checked := s.ownedOptions(&watch{}, plan.Topic, nil)
 	if plan.ConsumerGroup != nil {
 		checked = (&groupMember{member: newMember(s)}).options(&watch{}, []string{plan.Topic})
@@ -121,7 +121,7 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	s.admission = admission
 	s.ReportTo(admission)
 	defer s.MarkReady()
-	if s.config.Progress.Dated() {
+	if s.config.Progress != nil {
 		var surveys sync.WaitGroup
 		defer surveys.Wait()
 		surveying, cancel := context.WithCancel(ctx)

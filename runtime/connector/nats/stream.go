@@ -122,6 +122,7 @@ func standingOf(info *jetstream.ConsumerInfo) pushed.Standing {
 	return pushed.Standing{
 		Life:  strconv.FormatInt(info.Created.Unix(), 10) + " " + info.Config.Description,
 		Floor: int64(info.AckFloor.Stream) + 1, Next: int64(info.Delivered.Stream) + 1, Pending: info.NumAckPending > 0, Drained: info.NumPending == 0,
+		Waiting: int64(info.NumPending),
 	}
 }
 

@@ -26,6 +26,8 @@ type Standing struct {
 	Floor, Next int64
 	// Pending tells that any reader has open messages, and Drained that nothing waits for its delivery.
 	Pending, Drained bool
+	// Waiting counts the messages that wait for their delivery; 0 if the server does not tell.
+	Waiting int64
 }
 
 // Stream is the position of a source whose server numbers its messages. It lets state count each once, keeps the watermark
@@ -54,6 +56,8 @@ type Stream[Receipt any] struct {
 	// lapped ends the lap that lasts until the offset lap is done; nil without one.
 	lap    int64
 	lapped func()
+	// unlent counts the messages from lap on that belong to the lap too. A server tells their number, and no offset.
+	unlent int64
 }
 
 // positioned is a Stream with any receipts.
@@ -102,15 +106,18 @@ func (s *Stream[Receipt]) Lend(loans *Loans[Receipt], receipt Receipt, m Message
 	}
 	if m.Log == s.log || m.Log == nil {
 		s.next = max(s.next, m.Offset+1)
+		if s.unlent > 0 && m.Offset >= s.lap {
+			s.lap, s.unlent = m.Offset+1, s.unlent-1
+		}
 	}
 	return loans.Lend(receipt, m)
 }
 
-// Watched reports whether a window, or the memory of a state, waits for answers of the server, and whether the next is due.
+// Watched reports whether a window, a join, or the memory of a state, waits for answers of the server, and whether the next is due.
 func (s *Stream[Receipt]) Watched() (watched, due bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	watched = s.progress.Load().Wanted() || s.log.Committed.Load() < s.next || s.standing.Floor < s.inherited
+	watched = s.progress.Load().Watched() || s.log.Committed.Load() < s.next || s.standing.Floor < s.inherited
 	return watched, watched && time.Since(s.heard) >= SurveyInterval
 }
 
@@ -126,7 +133,7 @@ func (s *Stream[Receipt]) Ask() (hear func(Standing)) {
 		committed, opened = log.State()
 	}
 	var report func([]int32)
-	if progress.Wanted() {
+	if progress.Watched() {
 		report = progress.Survey()
 	}
 	return func(at Standing) {
@@ -167,14 +174,21 @@ func (s *Stream[Receipt]) firstOpen(offset int64) (first int64, open bool) {
 func (s *Stream[Receipt]) survey(progress *watermark.Source, report func([]int32), done int64, open bool) {
 	s.silent.Reset(time.Second)
 	progress.SettleTo(0, done-1)
-	if s.lapped != nil && done >= s.lap {
+	if s.lapped != nil && s.unlent == 0 && done >= s.lap {
 		s.lapped()
 		s.lapped = nil
 	}
-	if at := &s.standing; at.Drained && !at.Pending && !open {
+	at := &s.standing
+	if at.Drained && !at.Pending && !open {
 		report(nil)
-	} else if report([]int32{0}); at.Drained && s.lapped == nil {
-		s.lap, s.lapped = at.Next, progress.Lap(0)
+		return
+	}
+	report([]int32{0})
+	// The count of a lap is never used up if others take some of its messages.
+	if at.Drained && (s.lapped == nil || s.unlent > 0) {
+		s.lap, s.unlent, s.lapped = at.Next, 0, progress.Lap(0)
+	} else if at.Waiting > 0 && s.lapped == nil {
+		s.lap, s.unlent, s.lapped = at.Next, at.Waiting, progress.Lap(0)
 	}
 }
 

@@ -67,6 +67,7 @@ func (c *consumer) survey(hear func(pushed.Standing)) error {
 			last, _ := redis.String(facts["last-delivered-id"], nil)
 			delivered, _ := offsetOf(last)
 			at.Next = delivered + 1
+			at.Waiting, _ = redis.Int64(facts["lag"], nil) // Redis 6 has none, and Redis 7 none after some deletions
 		}
 	}
 	at.Floor = at.Next

@@ -1,6 +1,7 @@
 package offline
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -65,6 +66,10 @@ type cursor struct {
 	row   int
 	// latest is the arrival of the last row that has one.
 	latest int64
+	// table tells a feed that is played first, and whole one that does not wait for the feeds of other ingestors.
+	table, whole bool
+	// unread and behind are what its ingestor was told last; see tell.
+	unread, behind bool
 }
 
 // part is a group of decoded records.
@@ -87,25 +92,57 @@ func (r *Replay) Play(ctx context.Context, feeds []Feed) error {
 		pace := node.PaceOf(r.tasks, ingestor.Task, feed.Time != nil && ingestor.DatedOtherwise(*feed.Time))
 		cursors[i] = &cursor{Feed: feed, replay: r, ingestor: ingestor, logs: ingestor.LogsRefusals(), pace: pace, latest: undated}
 	}
+	r.planJoins(cursors)
 	if !r.begun {
 		r.begin(ctx, r.start(ctx, cursors))
 	}
 	for r.err == nil {
-		cursors = slices.DeleteFunc(cursors, func(c *cursor) bool { return !c.load(ctx) })
-		if len(cursors) == 0 || r.err != nil {
+		loaded := r.load(ctx, cursors)
+		if len(loaded) == 0 || r.err != nil {
 			break
 		}
-		first, until := cursors[0], int64(math.MaxInt64)
-		for _, c := range cursors[1:] {
-			if c.arrival() < first.arrival() {
-				first, until = c, min(until, first.arrival()-1)
-			} else {
+		first := slices.MinFunc(loaded, func(a, b *cursor) int { return cmp.Compare(a.arrival(), b.arrival()) })
+		until, passed := int64(math.MaxInt64), false
+		for _, c := range loaded {
+			switch {
+			case c == first:
+				passed = true
+			case first.whole && c.ingestor != first.ingestor:
+			case passed:
 				until = min(until, c.arrival())
+			default:
+				until = min(until, c.arrival()-1)
 			}
 		}
 		first.feed(ctx, until)
+		r.tell(cursors)
+		r.settle(ctx)
 	}
 	return r.err
+}
+
+// load returns the feeds whose turn it may be, each with a part. Tables come first. One that is silent has caught up, and is
+// waited for only when the other feeds have nothing either.
+func (r *Replay) load(ctx context.Context, cursors []*cursor) (loaded []*cursor) {
+	take := func(chosen func(*cursor) bool) {
+		for _, c := range cursors {
+			if chosen(c) && c.load(ctx) {
+				loaded = append(loaded, c)
+			}
+		}
+	}
+	take(func(c *cursor) bool { return c.table && !c.silent() })
+	if len(loaded) == 0 {
+		busy := slices.ContainsFunc(cursors, func(c *cursor) bool { return !c.table && !c.silent() })
+		take(func(c *cursor) bool { return !c.table || !busy })
+	}
+	if len(loaded) == 0 {
+		take(func(c *cursor) bool { return c.table })
+	}
+	if r.tell(cursors) {
+		r.settle(ctx)
+	}
+	return loaded
 }
 
 // start returns the first arrival of the feeds.
@@ -261,6 +298,10 @@ func (c *cursor) arrival() int64 {
 // feed feeds the next rows that may go together, as far as they arrive until a time.
 func (c *cursor) feed(ctx context.Context, until int64) {
 	r, p := c.replay, c.parts[0]
+	if c.table {
+		c.feedTable(ctx)
+		return
+	}
 	if r.Advance(ctx, c.arrival()) != nil {
 		return
 	}
@@ -285,11 +326,20 @@ func (c *cursor) feed(ctx context.Context, until int64) {
 	if end > c.row {
 		r.clock.Advance(p.arrivals[end-1]) // no deadline is met before these rows are in
 	}
-	c.ingestor.Feed(ctx, p.Records, c.row, p.arrivals[c.row:end:end])
-	c.row = end
-	if end == len(p.arrivals) {
+	if c.whole && len(p.future) > 0 && p.future[0] == end-1 {
+		c.ingestor.Feed(ctx, p.Records, c.row, p.arrivals[c.row:end-1:end-1])
+		c.ingestor.FeedMisdated(ctx, p.Records, end-1, p.arrivals[end-1:end:end])
+	} else {
+		c.ingestor.Feed(ctx, p.Records, c.row, p.arrivals[c.row:end:end])
+	}
+	c.pass(end)
+}
+
+// pass goes on to a row of the first part, or behind its last.
+func (c *cursor) pass(row int) {
+	c.row = row
+	if row == len(c.parts[0].arrivals) {
 		c.parts[0] = nil
 		c.parts, c.row = c.parts[1:], 0
 	}
-	r.settle(ctx)
 }

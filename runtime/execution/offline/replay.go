@@ -50,6 +50,7 @@ type Replay struct {
 	config Config
 	domain *execution.Domain
 	tasks  []*node.Task
+	joins  []*node.Task
 	clock  *clock.Manual
 	taps   []tap
 	// expiries holds for each declared branch the time at which one of its concrete branches may end.
@@ -97,6 +98,7 @@ func NewReplay(ctx context.Context, desired *revision.ExecutionRevision, config 
 	}
 	snapshot := r.domain.Snapshot()
 	r.tasks = snapshot.Tasks
+	r.joins = slices.DeleteFunc(slices.Clone(r.tasks), func(task *node.Task) bool { return !task.Joins() })
 	for i := range desired.Relays {
 		name := desired.Relays[i].Name
 		target := snapshot.Relays[name]

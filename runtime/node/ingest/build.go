@@ -23,8 +23,11 @@ type Ingestor struct {
 	work *ingestor
 }
 
-// An ingestor that lacked a method of its role would silently have no watermark.
-var _ operator.Origin = (*ingestor)(nil)
+// An ingestor that lacked a method of its role would silently have no watermark, or stay paused.
+var _ interface {
+	operator.Origin
+	operator.Timed
+} = (*ingestor)(nil)
 
 // New prepares an ingestor and its source, which does not run yet.
 func New(ctx context.Context, env *operator.Environment, planned *revision.Node, plan *revision.Ingestor) (*Ingestor, error) {
@@ -36,6 +39,7 @@ func New(ctx context.Context, env *operator.Environment, planned *revision.Node,
 	work := &ingestor{
 		host: host, plan: plan, paced: paced, codec: external,
 		listens: env.Shared[planned.Identity], progress: watermark.New(env.Clock, plan.TimestampColumn != nil),
+		joins:    joins{resumed: map[joinSide]bool{}, pauses: map[joinSide]int64{}},
 		received: operator.NewEdge(env, host.Identity(), metric.None, false), failures: newIngestFailures(env, host.Identity()),
 	}
 	if driver.UseSource(plan.Source).Client != nil {

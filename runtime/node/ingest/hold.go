@@ -12,7 +12,7 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// holds keep records out of the graph while there is any cause: a pause, or memory pressure.
+// holds keep records out of the graph while there is any cause: a pause, memory pressure, or a join whose buffer is full.
 type holds struct {
 	// current is what Admit looks at; nil without causes.
 	current atomic.Pointer[connector.Held]
@@ -25,8 +25,10 @@ type holds struct {
 // Hold refuses admission until every cause is released; the source treats its records by its quiesce
 // mode. Groups that are being admitted go on. The cause is named as metrics name it; holding for
 // one that holds already does nothing.
-func (n *Ingestor) Hold(cause string) {
-	h := &n.work.holds
+func (n *Ingestor) Hold(cause string) { n.work.hold(cause) }
+
+func (n *ingestor) hold(cause string) {
+	h := &n.holds
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.causes[cause] != nil {
@@ -34,10 +36,10 @@ func (n *Ingestor) Hold(cause string) {
 	}
 	if len(h.causes) == 0 {
 		h.causes, h.released = map[string]prometheus.Gauge{}, make(chan struct{})
-		n.work.progress.Stall(watermark.Paused, true)
+		n.progress.Stall(watermark.Paused, true)
 	}
-	shown := n.work.host.Env().Metrics.IngestorHeld.With(metric.HoldLabels{
-		Domain: n.work.host.Env().Revision.Domain, TargetKind: n.work.host.Identity().Kind.String(), Target: n.work.host.Identity().Name, Hold: cause,
+	shown := n.host.Env().Metrics.IngestorHeld.With(metric.HoldLabels{
+		Domain: n.host.Env().Revision.Domain, TargetKind: n.host.Identity().Kind.String(), Target: n.host.Identity().Name, Hold: cause,
 	})
 	shown.Set(1)
 	h.causes[cause] = shown
@@ -50,8 +52,10 @@ func (h *holds) publish() {
 }
 
 // Release ends the hold for one cause.
-func (n *Ingestor) Release(cause string) {
-	h := &n.work.holds
+func (n *Ingestor) Release(cause string) { n.work.release(cause) }
+
+func (n *ingestor) release(cause string) {
+	h := &n.holds
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	shown := h.causes[cause]
@@ -65,7 +69,7 @@ func (n *Ingestor) Release(cause string) {
 	}
 	h.current.Store(nil)
 	close(h.released)
-	n.work.progress.Stall(watermark.Paused, false)
+	n.progress.Stall(watermark.Paused, false)
 }
 
 // Pause implements budget.Intake.

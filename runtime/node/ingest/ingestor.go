@@ -3,6 +3,7 @@ package ingest
 import (
 	"context"
 	"maps"
+	"math"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -90,6 +91,11 @@ type ingestor struct {
 	window   ack.Window
 	awaiting *stopwatch.Watch
 
+	// unread counts the feeds of a replay that have more records, and misdated tells that it feeds a row whose time moves nothing.
+	unread   int
+	misdated bool
+
+	joins    joins
 	holds    holds
 	entering atomic.Int64 // groups that have passed the holds and are not queued yet
 	status   atomic.Pointer[operator.Readiness]
@@ -425,7 +431,7 @@ func (n *ingestor) Capacity() int                    { return queuedRows }
 func (n *ingestor) Connection() *operator.Connection { return n.link }
 
 func (n *ingestor) Describe(a *message.Activity) {
-	a.Awaiting = n.awaitingPercent()
+	a.Awaiting, a.PausedBy = n.awaitingPercent(), n.pausedBy()
 	n.holds.mu.Lock()
 	defer n.holds.mu.Unlock()
 	a.Holds = slices.Sorted(maps.Keys(n.holds.causes))
@@ -435,6 +441,7 @@ func (n *ingestor) Describe(a *message.Activity) {
 func (n *ingestor) Consume(context.Context, int, *batch.Batch, []arrow.Array) {}
 
 func (n *ingestor) Stop(err error) {
+	n.endPauses(math.MaxInt64)
 	n.mu.Lock()
 	n.seal()
 	groups := n.sealed

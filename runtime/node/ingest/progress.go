@@ -21,7 +21,7 @@ import (
 // follow prepares for the records of an attempt to come again: by their positions, if their source has a log.
 func (n *ingestor) follow(root *ack.Root, positions []connector.Position) {
 	if !slices.ContainsFunc(positions, func(at connector.Position) bool { return at.Log != nil }) {
-		if n.host.NeedsMarks() && root.Len() > 0 {
+		if n.host.NeedsWatermark() && root.Len() > 0 {
 			end := n.progress.Attempt()
 			root.Notify(func() { end(root.Failed()) })
 		}
@@ -64,10 +64,12 @@ func addReading(b *message.Barrier, r message.ListenerReading) {
 // arrive keeps times of arrival from being late, and returns the marks of their rows, which must not be changed. Error
 // records have such times also where rows have their own.
 func (n *ingestor) arrive(times []int64) (marks []int64) {
+	if n.host.NeedsWatermark() {
+		n.progress.Arrive(times)
+	}
 	if !n.host.NeedsMarks() {
 		return nil
 	}
-	n.progress.Arrive(times)
 	if len(n.undated) < len(times) {
 		n.undated = slices.Repeat([]int64{watermark.Undated}, max(len(times), 2*len(n.undated)))
 	}
@@ -78,7 +80,7 @@ func (n *ingestor) arrive(times []int64) (marks []int64) {
 // positions are those of the rows; empty without partitions.
 func (n *ingestor) observe(r *operator.Rows, positions []connector.Position) {
 	progress, marked := n.progress, n.host.NeedsMarks()
-	if !progress.Wanted() {
+	if !progress.Wanted() || n.misdated {
 		return
 	}
 	if len(positions) > 0 && positions[0].Partition == connector.NoPartition && positions[0].Offset == 0 {
@@ -93,7 +95,7 @@ func (n *ingestor) observe(r *operator.Rows, positions []connector.Position) {
 			positions = batch.Pick(positions, selected)
 		}
 	}
-	if marked && len(positions) > 0 {
+	if n.host.NeedsWatermark() && len(positions) > 0 {
 		times = slices.Clone(times)
 		for i, at := range times {
 			if written := positions[i].Time; at <= r.Frame.Now && !written.IsZero() {

@@ -67,6 +67,9 @@ func (d *Decoding) Next() *Records {
 	return r
 }
 
+// Done reports whether Next would return nil.
+func (d *Decoding) Done() bool { return d.done }
+
 // groupOf returns rows that need no decoder, and have neither positions nor headers.
 func (n *ingestor) groupOf(record arrow.RecordBatch) *decoded {
 	group := &decoded{columns: record.Columns(), rows: int(record.NumRows())}
@@ -103,6 +106,22 @@ func (n *Ingestor) Feed(ctx context.Context, r *Records, from int, arrived []int
 	n.work.sendRefused(ctx, r.group.refused[:count])
 	r.before, r.group.refused = r.before[count:], r.group.refused[count:]
 	n.work.host.WakeUp()
+}
+
+// FeedMisdated is Feed for rows whose times are wrong, and which the clock has passed all the same. They move no watermark.
+func (n *Ingestor) FeedMisdated(ctx context.Context, r *Records, from int, arrived []int64) {
+	n.work.misdated = true
+	n.Feed(ctx, r, from, arrived)
+	n.work.misdated = false
+}
+
+// Unread tells that one more of its feeds has records to read, or one fewer. The source catches up only without any.
+func (n *Ingestor) Unread(more bool) {
+	if more {
+		n.work.unread++
+	} else {
+		n.work.unread--
+	}
 }
 
 func (n *ingestor) sendRefused(ctx context.Context, refused []refusedRecord) {
@@ -153,4 +172,9 @@ func (n *Ingestor) LogsRefusals() bool {
 func (n *Ingestor) DatedOtherwise(column uint32) bool {
 	own := n.work.plan.TimestampColumn
 	return own != nil && *own != column
+}
+
+// DatedBy reports whether TIMESTAMP AT names a column.
+func (n *Ingestor) DatedBy(column uint32) bool {
+	return n.work.plan.TimestampColumn != nil && !n.DatedOtherwise(column)
 }

@@ -24,6 +24,8 @@ type Origin interface {
 	Progress() *watermark.Source
 	// Mark tells a barrier of ALIGNED windows the watermark of the source.
 	Mark(b *message.Barrier)
+	// Heed does what a join asks of the source, and tells it how far that has come.
+	Heed(side *message.SideProbe)
 	// Expect tells the longest time for which its rows may wait for a clock downstream. It is safe for concurrent use.
 	Expect(wait time.Duration)
 	// Capacity returns how many rows may wait for Poll. It is safe for concurrent use.

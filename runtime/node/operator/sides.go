@@ -40,6 +40,8 @@ type Wish struct {
 	CaughtUp int64
 	// Rows counts the rows that each side has brought. A side may have come further when it grows.
 	Rows [2]uint64
+	// Latest is the latest time of those rows, also from before a restart; watermark.None without any. Rows from the future do not count.
+	Latest [2]int64
 	// Over tells that the buffer is above its limit. Larger is the side with the larger share, whose sources shall pause.
 	Over   bool
 	Larger int

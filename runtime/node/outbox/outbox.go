@@ -285,6 +285,12 @@ func (o *Outbox) UntilAgain() (wait time.Duration, pending bool) {
 	return max(0, time.Until(o.due)), len(o.again) > 0
 }
 
+// Failing reports whether there are such results.
+func (o *Outbox) Failing() bool {
+	o.collect()
+	return len(o.again) > 0
+}
+
 // SkipWait makes them due at once.
 func (o *Outbox) SkipWait() {
 	o.collect()

@@ -1,0 +1,113 @@
+package watermark
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"nervix/generated/message"
+	"nervix/runtime/clock"
+)
+
+// UnsetClock is the distance from the other sources at which the time of an idle one is no delay, but a clock
+// that nobody has set.
+const UnsetClock = int64(365 * 24 * time.Hour)
+
+// Side makes the time of one side of a join from the readings of its barriers. The zero value is ready.
+type Side struct {
+	listeners map[string]*Listeners
+}
+
+// Question is what held when a barrier was sent through a side.
+type Question struct {
+	// Sent is a time of the clock of the join.
+	Sent int64
+	// Idle is the silence after which a source advances to the time that it has caught up with; Any for never.
+	Idle int64
+	// Latest is the latest time of a row that the side has brought. It counts while no source has delivered since it started.
+	Latest int64
+}
+
+// Answer is how far the sources of a side have come.
+type Answer struct {
+	// Mark is the watermark, and Next the one that the next barrier may bring. They are Any if no source has delivered a row.
+	Mark, Next int64
+	// CaughtUp is the oldest time that a source has caught up with.
+	CaughtUp int64
+	// Slowest is the ingestor that has Next, and Lagging the one that has CaughtUp.
+	Slowest, Lagging string
+	// Idling is the least silence that a source lacks to become idle; Any if there is none.
+	Idling int64
+}
+
+// Join takes the readings of a barrier, and sorts them.
+func (s *Side) Join(readings []message.SourceReading, q Question) Answer {
+	slices.SortStableFunc(readings, func(a, b message.SourceReading) int { return cmp.Compare(a.Progress.Ingestor, b.Progress.Ingestor) })
+	latest := None
+	for i := range readings {
+		latest = max(latest, readings[i].Progress.Latest)
+	}
+	a := Answer{Mark: Any, Next: Any, CaughtUp: q.Sent, Idling: Any}
+	for len(readings) > 0 {
+		name, n := readings[0].Progress.Ingestor, 1
+		for n < len(readings) && readings[n].Progress.Ingestor == name {
+			n++
+		}
+		of := s.ingestor(readings[:n], q, latest)
+		if of.Next < a.Next || a.Slowest == "" {
+			a.Next, a.Slowest = of.Next, name
+		}
+		if of.CaughtUp < a.CaughtUp || a.Lagging == "" {
+			a.CaughtUp, a.Lagging = of.CaughtUp, name
+		}
+		a.Mark, a.Idling, readings = min(a.Mark, of.Mark), min(a.Idling, of.Idling), readings[n:]
+	}
+	return a
+}
+
+// ingestor joins the readings of one ingestor. leading is the latest time that any source of the side has read.
+func (s *Side) ingestor(readings []message.SourceReading, q Question, leading int64) Answer {
+	a, latest, silence, busy := Answer{Mark: Any, CaughtUp: q.Sent, Idling: Any}, None, Any, false
+	for i := range readings {
+		r := &readings[i]
+		a.CaughtUp = min(a.CaughtUp, clock.Sub(q.Sent, r.Lag))
+		if r.Lag == NoLag {
+			a.CaughtUp = None
+		}
+		a.Mark, latest, silence, busy = min(a.Mark, r.Progress.Mark), max(latest, r.Progress.Latest), min(silence, r.Silence), busy || r.Progress.Busy
+	}
+	a.Next = a.Mark
+	if readings[0].Listens {
+		a.Mark, a.Next = s.listen(readings)
+	}
+	switch {
+	case a.Next == Any && leading == None && q.Latest != None:
+		a.Next = min(q.Sent, clock.Add(q.Latest, max(0, silence-jitter)))
+		a.Mark = a.Next
+	case latest == None:
+		return a
+	case !busy && latest < clock.Sub(leading, UnsetClock):
+		a.Mark, a.Next = Any, Any
+	}
+	if silence >= max(q.Idle, 1) {
+		a.Mark, a.Next = max(a.Mark, a.CaughtUp), max(a.Next, a.CaughtUp)
+	} else if q.Idle != Any {
+		a.Idling = q.Idle - silence
+	}
+	return a
+}
+
+func (s *Side) listen(readings []message.SourceReading) (mark, next int64) {
+	nodes := make([]message.ListenerReading, len(readings))
+	for i := range readings {
+		nodes[i] = readings[i].Progress
+	}
+	name := nodes[0].Ingestor
+	if s.listeners == nil {
+		s.listeners = map[string]*Listeners{}
+	}
+	if s.listeners[name] == nil {
+		s.listeners[name] = &Listeners{}
+	}
+	return s.listeners[name].Join(nodes)
+}
