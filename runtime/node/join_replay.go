@@ -24,17 +24,17 @@ func (t *Task) Stir() {
 // urgentDeadline returns the next time at which the clock of a replay must stop, because a side may reach a time that
 // the join waits for. Stops become rarer while something holds the side back. After the input, the join waits for Conclude.
 func (s *sides) urgentDeadline(now int64) (int64, bool) {
-	due := never
+	due := forever
 	if s.task.in(Suspended) {
 		return due, false
 	}
 	for i := range s.each {
 		wanted := s.wish.Time[i]
-		if wanted != never && s.each[i].reached != watermark.None {
+		if wanted != forever && s.each[i].reached != watermark.None {
 			due = min(due, max(s.timingDue(i, s.wish), wanted, clock.Add(now, clock.Sub(now, max(wanted, s.lastRows))/8)))
 		}
 	}
-	return due, due != never
+	return due, due != forever
 }
 
 // FillsTables reports whether the rows of an ingestor end in LATEST tables and nowhere else, and no step on their way

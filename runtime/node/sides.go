@@ -18,8 +18,8 @@ const (
 	briskProbe = 50 * time.Millisecond
 	// mostAhead is how far a source may be ahead of the slowest one while the buffer is full.
 	mostAhead = int64(10 * time.Second)
-	// never is the time of what is not due, and of a wish for nothing.
-	never = int64(math.MaxInt64)
+	// forever is the time of what is not due, and of a wish for nothing.
+	forever = int64(math.MaxInt64)
 )
 
 // sides sends the barriers of a join. It belongs to the goroutine of its task.
@@ -121,11 +121,11 @@ func (s *sides) Deadline(wish *operator.Wish) (int64, bool) {
 	if s.ended {
 		return math.MinInt64, !s.told
 	}
-	due := never
+	due := forever
 	for i := range s.each {
 		due = min(due, s.timingDue(i, wish), s.pausingDue(i, wish))
 	}
-	return due, due != never
+	return due, due != forever
 }
 
 // timingDue returns when the barrier that tells the time of a side is to be read or sent.
@@ -137,23 +137,23 @@ func (s *sides) timingDue(i int, wish *operator.Wish) int64 {
 	}
 	switch {
 	case !s.timed(i) && i == operator.Left:
-		return never
+		return forever
 	case last.over(s.from(i)):
 		return math.MinInt64
 	case last.barrier != nil:
-		return never
+		return forever
 	case s.task.env.Replayed && (at.stirred || wish.Rows != at.rows) && clock.Sub(wanted, 1) <= s.task.clock.Now():
 		return math.MinInt64 // the clock may stand still
 	}
 	wait := s.span(usualProbe)
 	switch {
-	case wanted != never && (!s.timed(i) || wish.Rows[i] != at.rows[i] || wish.Over):
+	case wanted != forever && (!s.timed(i) || wish.Rows[i] != at.rows[i] || wish.Over):
 		wait = s.span(briskProbe)
 	case wish.Rows == at.rows:
 		wait = max(wait, min(clock.Sub(last.sent, s.lastRows)/4, s.span(longestProbe)))
 	}
 	due := clock.Add(last.sent, wait)
-	if wanted != never && s.timed(i) {
+	if wanted != forever && s.timed(i) {
 		due = min(due, at.expected(wanted))
 	}
 	return max(due, last.rested)
@@ -172,17 +172,17 @@ func (s *sides) pausingDue(i int, wish *operator.Wish) int64 {
 	at := &s.each[i]
 	switch last := &at.pausing; {
 	case s.task.env.Replayed || i == operator.Right && s.plan.Match == revision.JoinMatchLatest:
-		return never
+		return forever
 	case last.over(s.from(i)):
 		return math.MinInt64
 	case last.barrier != nil:
-		return never
+		return forever
 	case at.paused != s.pauses(i, wish):
 		return last.rested
 	case wish.Over:
 		return max(last.rested, clock.Add(last.sent, s.span(briskProbe)))
 	}
-	return never
+	return forever
 }
 
 func (s *sides) pauses(i int, wish *operator.Wish) bool { return wish.Over && wish.Larger == i }
@@ -190,7 +190,7 @@ func (s *sides) pauses(i int, wish *operator.Wish) bool { return wish.Over && wi
 func (s *sides) Read(now int64, wish *operator.Wish) (times [2]operator.SideTime) {
 	if s.ended {
 		s.told = true
-		return [2]operator.SideTime{{Time: never, CaughtUp: never}, {Time: never, CaughtUp: never}}
+		return [2]operator.SideTime{{Time: forever, CaughtUp: forever}, {Time: forever, CaughtUp: forever}}
 	}
 	if wish.Rows != s.rows || s.lastRows == watermark.None {
 		s.rows, s.lastRows = wish.Rows, now
@@ -247,7 +247,7 @@ func (s *sides) send(t *trip, i int, now int64, wish *operator.Wish, pause *mess
 			probe.Resume = append(probe.Resume, message.SourceLatest{Ingestor: name, Latest: latest})
 		}
 	}
-	b := &barrier{hops: from.hops, Barrier: message.Barrier{Aligned: s.timed(i), Mark: watermark.Any, Held: never, Side: probe}}
+	b := &barrier{hops: from.hops, Barrier: message.Barrier{Aligned: s.timed(i), Mark: watermark.Any, Held: forever, Side: probe}}
 	*t = trip{barrier: b, from: from, sent: now}
 	b.send()
 }
@@ -263,7 +263,7 @@ func latestRow(wish *operator.Wish, i int) int64 {
 func (s *sides) pause(on bool) *message.SourcePause {
 	switch {
 	case !on:
-		return &message.SourcePause{Above: never}
+		return &message.SourcePause{Above: forever}
 	case s.plan.Match == revision.JoinMatchLatest:
 		return &message.SourcePause{Above: watermark.None}
 	}
@@ -276,7 +276,7 @@ func (s *sides) pause(on bool) *message.SourcePause {
 
 // question lets left sources idle only while the buffer is full, so that a silent left side does not stop the right one.
 func (s *sides) question(i int, t *trip, wish *operator.Wish) watermark.Question {
-	q := watermark.Question{Sent: t.sent, Idle: never, Latest: latestRow(wish, i)}
+	q := watermark.Question{Sent: t.sent, Idle: forever, Latest: latestRow(wish, i)}
 	if s.plan.Match != revision.JoinMatchLatest && (i == operator.Right || wish.Over) {
 		q.Idle = s.plan.Idle
 	}
@@ -316,7 +316,7 @@ func (s *sides) accept(i int, b *barrier, wish *operator.Wish) {
 	at.follow(answer, b)
 	at.shown.Time, at.shown.Slowest = min(timeOf(answer.Mark, b), b.Held), answer.Slowest
 	reached := min(at.mark, b.Held)
-	at.reached, at.advancing, at.idle = reached, reached > at.reached, never
+	at.reached, at.advancing, at.idle = reached, reached > at.reached, forever
 	if answer.Idling != watermark.Any {
 		at.idle = clock.Add(at.timing.sent, answer.Idling)
 	}
