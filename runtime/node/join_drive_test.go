@@ -3,6 +3,7 @@ package node
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,6 +18,7 @@ import (
 	"nervix/generated/shape"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/nodetest"
 	"nervix/runtime/node/operator"
@@ -110,10 +112,12 @@ func joinPlan(join revision.Join) *revision.Processor {
 
 // joining is a join on the goroutine of the test, with the chain that it has written.
 type joining struct {
-	t       testing.TB
-	plan    *revision.Processor
-	part    partition.Part
-	sides   *givenSides
+	t     testing.TB
+	plan  *revision.Processor
+	part  partition.Part
+	sides *givenSides
+	// Each process begins with the blank environment, which prepare may change.
+	blank   *operator.Environment
 	prepare func(*operator.Environment)
 
 	env     *operator.Environment
@@ -125,7 +129,8 @@ type joining struct {
 
 func newJoining(t testing.TB, join revision.Join) *joining {
 	none := operator.SideTime{Time: watermark.None, CaughtUp: watermark.None}
-	j := &joining{t: t, plan: joinPlan(join), part: partition.Whole, sides: &givenSides{times: [2]operator.SideTime{none, none}}, clock: &nodetest.Clock{Time: 1}}
+	j := &joining{t: t, plan: joinPlan(join), part: partition.Whole, sides: &givenSides{times: [2]operator.SideTime{none, none}}}
+	j.blank, j.clock = nodetest.Environment(t)
 	j.restart()
 	return j
 }
@@ -137,9 +142,11 @@ func (j *joining) planned() *revision.Node {
 
 // restart begins another process from the chain.
 func (j *joining) restart() {
-	j.env, _ = nodetest.Environment(j.t)
-	j.env.Clock, j.env.Saves, j.inboxes = j.clock, true, map[int]*relay.Inbox{}
-	r, text, number := j.env.Revision, datatype.Type{Kind: datatype.KindString}, datatype.Type{Kind: datatype.KindI64}
+	env, r := *j.blank, new(*j.blank.Revision)
+	env.Revision, env.Clock, env.Saves, env.Branches = r, j.clock, true, []*branch.Registry{branch.NewRegistry(&r.Branches[0], &r.Schemas[1])}
+	r.Schemas, r.Relays, env.Relays = slices.Clip(r.Schemas), slices.Clip(r.Relays), slices.Clip(env.Relays)
+	j.env, j.inboxes = &env, map[int]*relay.Inbox{}
+	text, number := datatype.Type{Kind: datatype.KindString}, datatype.Type{Kind: datatype.KindI64}
 	r.Schemas = append(r.Schemas, revision.Schema{Fields: []revision.Field{
 		{Name: "tenant", Type: text},
 		{Name: "key", Type: number, Nullable: true},
@@ -215,7 +222,7 @@ func (j *joining) split(count int) (heirs []*joining) {
 	for i, part := range parts {
 		share, err := dealer.Share(i)
 		require.NoError(j.t, err)
-		heirs = append(heirs, &joining{t: j.t, plan: j.plan, part: part, sides: j.sides, clock: j.clock, chain: share})
+		heirs = append(heirs, &joining{t: j.t, plan: j.plan, part: part, sides: j.sides, blank: j.blank, clock: j.clock, chain: share})
 		heirs[i].restart()
 	}
 	return heirs
@@ -316,8 +323,9 @@ func (j *joining) stored() int {
 	return rows
 }
 
+// wish does what a restart has left, and returns what the join then waits for.
 func (j *joining) wish() operator.Wish {
-	j.task.deadline()
+	j.task.tick(j.t.Context())
 	return j.sides.wish
 }
 

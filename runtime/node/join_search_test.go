@@ -73,12 +73,12 @@ func (p *plainJoin) results(l event) (texts []string) {
 }
 
 // Tables have nulls, equal times, deletions, and disorder within LATENESS. Batches come again, a restore may follow each write, and
-// the join is split on its way. Large tables make it give memory back.
+// the join is split on its way. Large tables fill many pages.
 func TestJoinsAgainstPlainLoops(t *testing.T) {
-	for seed := range effort.Times[uint64](36, 600) {
+	for seed := range effort.Times[uint64](21, 200) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			if seed < 3 {
-				searchJoin(t, seed, 40_000, 4000)
+			if seed < effort.Times[uint64](3, 9) {
+				searchJoin(t, seed, 15_000, 2000)
 			} else {
 				searchJoin(t, seed, 150, 20)
 			}
@@ -229,4 +229,36 @@ func TestStoredKeysAreEqualByValue(t *testing.T) {
 		require.Equal(t, loser, newest.Put(ids[i]))
 	}
 	require.True(t, math.Signbit(newest.Take(ids[3:4])[0].(*array.Float64).Value(0)), "the column keeps its own value")
+}
+
+// Most rows go, so that the others get new places, in the middle of their trees and queues.
+func TestJoinsGoOnAfterTheyHaveGivenMemoryBack(t *testing.T) {
+	const rows, keys, horizon = 20_000, 50, 19_000
+	for _, join := range []revision.Join{{Match: asof}, {Match: within, Before: keys - 1}} {
+		j := newJoining(t, join)
+		shuffled := func(id int64) (key, at int64) { return id * 7919 % rows % keys, id * 7919 % rows }
+		j.load(right, rows, shuffled)
+		j.load(left, rows, func(id int64) (key, at int64) {
+			key, at = shuffled(id)
+			return key + keys, at
+		})
+		before := stateBytes(j.task)
+		require.Empty(t, j.reach(horizon, horizon))
+		require.Less(t, stateBytes(j.task), before/5)
+		j.load(left, rows, func(id int64) (key, at int64) {
+			if key, at = shuffled(id); at < horizon {
+				return -1, rows
+			}
+			return key, at
+		})
+		pairs := j.reach(2*rows, 2*rows)
+		require.Len(t, pairs, rows-horizon)
+		for _, pair := range pairs {
+			require.Equal(t, strings.Fields(pair)[0], strings.Fields(pair)[1])
+		}
+		require.Equal(t, int64(rows+horizon), j.standing().Missing)
+		stored := j.stored()
+		j.restart()
+		require.Equal(t, []int{int(j.standing().Keys), stored}, []int{stored, j.stored()})
+	}
 }

@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"math"
 	"runtime"
+	"slices"
 	"testing"
 	"time"
 
+	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
 
@@ -153,18 +155,20 @@ func TestOneChangeOfAJoinHasBoundedResults(t *testing.T) {
 	j.load(right, partners, func(int64) (key, at int64) { return 1, 0 })
 	j.feed(left, event{tenant: "a", key: 1, id: 1}, event{tenant: "a", key: 1, id: 2})
 	var counts []int
-	seen := map[string]bool{}
+	var seen [2][partners]bool
 	for more := true; more; more = j.tick() || len(counts) < 3 {
 		j.write(false)
 		j.restart()
-		pairs := j.published()
-		for _, pair := range pairs {
-			seen[pair] = true
-		}
-		counts = append(counts, len(pairs))
+		counts = append(counts, 0)
+		j.take(func(_ int, b *batch.Batch) {
+			for row, partner := range b.Columns[1].(*array.Int64).Int64Values() {
+				seen[b.Columns[0].(*array.Int64).Value(row)-1][partner] = true
+			}
+			counts[len(counts)-1] += b.Rows
+		})
 	}
 	require.Equal(t, []int{1 << 16, 1 << 16, 2*partners - 2<<16}, counts)
-	require.Len(t, seen, 2*partners)
+	require.False(t, slices.Contains(seen[0][:], false) || slices.Contains(seen[1][:], false))
 }
 
 func TestARowWithOverAMillionPartnersFails(t *testing.T) {
@@ -235,8 +239,7 @@ func TestTheBufferOfAJoinLeavesOutItsNewestRows(t *testing.T) {
 func TestStoredRowsOfAJoinKeepTheirBranch(t *testing.T) {
 	j := newJoining(t, revision.Join{Match: within})
 	j.prepare = func(env *operator.Environment) {
-		env.Revision.Branches[0].TTL = 10
-		env.Branches[0] = branch.NewRegistry(&env.Revision.Branches[0], &env.Revision.Schemas[1])
+		env.Branches[0].SetBounds(&revision.Branch{TTL: 10})
 	}
 	j.restart()
 	j.feed(right, event{tenant: "a", key: 1, id: 11}, event{tenant: "b", key: 1, id: 12}, event{tenant: "c", key: -1})
@@ -255,13 +258,14 @@ func TestStoredRowsOfAJoinKeepTheirBranch(t *testing.T) {
 
 func TestAJoinGoesOnWithOtherColumnsAndAfterAStartAt(t *testing.T) {
 	j := newJoining(t, revision.Join{Match: asof})
-	j.sides.latest = map[int64]int64{7: 90}
+	j.sides.latest, j.clock.Time = map[int64]int64{7: 90}, 150
 	j.feed(right, event{key: 1, id: 11, at: 10, note: "kept"})
 	j.feed(left, event{key: 1, id: 1, at: 200})
 	j.reach(100, 100)
 	j.sides.latest, j.sides.times[left].Time, j.sides.times[right].Time = nil, watermark.None, watermark.None
 	j.restart()
 	require.Equal(t, []any{[2]int64{100, 100}, map[int64]int64{7: 90}}, []any{j.standing().Times, j.sides.resumed})
+	require.Equal(t, [2]int64{watermark.None, 10}, j.wish().Latest, "the left row is from the future")
 
 	j.task.work.Stop(ack.ErrStopped)
 	fields := j.env.Revision.Schemas[eventSchema].Fields
@@ -270,6 +274,7 @@ func TestAJoinGoesOnWithOtherColumnsAndAfterAStartAt(t *testing.T) {
 	j.env.Revision.Origin = &revision.SourceOrigin{Version: 2}
 	j.succeed(j.task.TakeState())
 	require.Equal(t, [2]int64{watermark.None, watermark.None}, j.standing().Times)
+	require.Equal(t, j.standing().Times, j.wish().Latest)
 	require.Empty(t, j.sides.resumed)
 	require.Equal(t, []string{"1 11 kept"}, j.reach(0, 201))
 }
@@ -308,7 +313,7 @@ func TestATableTakesItsColumnsAndAHundredBytesAndSmallWrites(t *testing.T) {
 func BenchmarkJoin(b *testing.B) {
 	const rows = 1 << 20
 	for _, join := range []revision.Join{{Match: latest}, {Match: asof, Lateness: 1000}, {Match: within, Lateness: 60_000}} {
-		for _, keys := range []int64{1, 1000, rows} {
+		for _, keys := range []int64{1000, rows} {
 			b.Run(fmt.Sprint(join.Match, "/keys=", keys), func(b *testing.B) {
 				for range b.N {
 					b.StopTimer()

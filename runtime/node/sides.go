@@ -241,7 +241,7 @@ func (s *sides) send(t *trip, i int, now int64, wish *operator.Wish, pause *mess
 		}
 		// Rows are saved with their times, and may be ahead of the last barrier.
 		if !from.ownTimes() && s.timed(i) {
-			latest = max(latest, latestRow(wish, i))
+			latest = max(latest, wish.Latest[i])
 		}
 		if latest != watermark.None && !slices.Contains(from.names[:at], name) {
 			probe.Resume = append(probe.Resume, message.SourceLatest{Ingestor: name, Latest: latest})
@@ -250,13 +250,6 @@ func (s *sides) send(t *trip, i int, now int64, wish *operator.Wish, pause *mess
 	b := &barrier{hops: from.hops, Barrier: message.Barrier{Aligned: s.timed(i), Mark: watermark.Any, Held: forever, Side: probe}}
 	*t = trip{barrier: b, from: from, sent: now}
 	b.send()
-}
-
-func latestRow(wish *operator.Wish, i int) int64 {
-	if wish.Latest[i] == 0 {
-		return watermark.None
-	}
-	return wish.Latest[i]
 }
 
 // pause returns which sources of a side shall pause.
@@ -276,7 +269,7 @@ func (s *sides) pause(on bool) *message.SourcePause {
 
 // question lets left sources idle only while the buffer is full, so that a silent left side does not stop the right one.
 func (s *sides) question(i int, t *trip, wish *operator.Wish) watermark.Question {
-	q := watermark.Question{Sent: t.sent, Idle: forever, Latest: latestRow(wish, i)}
+	q := watermark.Question{Sent: t.sent, Idle: forever, Latest: wish.Latest[i]}
 	if s.plan.Match != revision.JoinMatchLatest && (i == operator.Right || wish.Over) {
 		q.Idle = s.plan.Idle
 	}

@@ -151,6 +151,9 @@ func (j *join) store(ctx context.Context, r *operator.Rows, key []arrow.Array, d
 	var failed []program.RowError
 	for i, id := range rows.Add(table.Arrivals{Columns: r.Frame.Input, Branches: r.Keys, Selection: r.Frame.Selection, Key: key}) {
 		row, at := rows.At(id), batch.RowAt(r.Frame.Selection, i)
+		if r.Low[at] <= r.Frame.Now {
+			j.latest[j.side] = max(j.latest[j.side], r.Low[at])
+		}
 		if j.side == right && row.Flags&table.Keyless != 0 {
 			if rows.Remove(id); tabled {
 				failed = append(failed, rowError(at, errNullKey))

@@ -31,9 +31,10 @@ type state struct {
 // progress is the state beside the rows.
 type progress struct {
 	// origin is the version of the last START AT, since which the times count.
-	origin   int64
-	times    [2]int64
-	caughtUp int64
+	origin int64
+	// times are those of the sides, and latest those of their latest rows.
+	times, latest [2]int64
+	caughtUp      int64
 	// horizon does not go back when LATENESS grows. released is the latest time of a row that ASOF has sent on.
 	horizon, released int64
 	missing, late     int64
@@ -56,7 +57,8 @@ func newState(match revision.JoinMatch, layouts [2]*table.Layout) *state {
 }
 
 func (s *state) resetTimes(origin int64) {
-	s.origin, s.times, s.caughtUp, s.horizon, s.released, s.sources = origin, [2]int64{none, none}, none, none, none, nil
+	s.origin, s.times, s.latest, s.sources = origin, [2]int64{none, none}, [2]int64{none, none}, nil
+	s.caughtUp, s.horizon, s.released = none, none, none
 }
 
 // link lets the other side of WITHIN find a row.
@@ -115,14 +117,16 @@ const progressTable, sourcesTable = "clock", "sources"
 
 var (
 	savedProgress = nodestate.IntegerSchema(
-		"taken", "origin", "left", "right", "caught_up", "horizon", "released", "missing", "late", "pairing", "partner_time", "partner")
+		"taken", "origin", "left", "right", "latest_left", "latest_right", "caught_up", "horizon", "released",
+		"missing", "late", "pairing", "partner_time", "partner")
 	savedSources = nodestate.IntegerSchema("source", "latest")
 )
 
 // cells lists the columns of savedProgress behind the first.
 func (p *progress) cells() []*int64 {
 	return []*int64{
-		&p.origin, &p.times[left], &p.times[right], &p.caughtUp, &p.horizon, &p.released, &p.missing, &p.late, &p.cursor.row, &p.cursor.time, &p.cursor.serial,
+		&p.origin, &p.times[left], &p.times[right], &p.latest[left], &p.latest[right], &p.caughtUp, &p.horizon, &p.released,
+		&p.missing, &p.late, &p.cursor.row, &p.cursor.time, &p.cursor.serial,
 	}
 }
 

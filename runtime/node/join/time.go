@@ -116,7 +116,7 @@ func (j *join) nextForgetting() int64 {
 // planWish finds the next times of the sides that would change something.
 func (j *join) planWish() {
 	plan, wish := j.plan, &j.wish
-	wish.Time, wish.CaughtUp, j.deletionsSince = [2]int64{end, end}, end, end
+	wish.Time, wish.CaughtUp, wish.Latest, j.deletionsSince = [2]int64{end, end}, end, j.latest, end
 	await := func(time int64, sides ...int) {
 		for _, side := range sides {
 			if time > j.times[side] {

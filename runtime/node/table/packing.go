@@ -73,6 +73,10 @@ func (s *source) has(row int32) bool {
 	return s.validity == nil || bitutil.BitIsSet(s.validity, s.offset+int(row))
 }
 
+func (s *source) text(row int32) []byte {
+	return s.values[s.offsets[s.offset+int(row)]:s.offsets[s.offset+int(row)+1]]
+}
+
 func lengthBytes(length int) int { return (bits.Len(uint(length)|1) + 6) / 7 }
 
 // measure adds the packed bytes of each row to its size.
@@ -86,6 +90,9 @@ func (s *source) measure(sizes []int, rows []int32) {
 		case !s.has(row):
 		case s.width > 0:
 			sizes[i] += s.width
+		case s.kind == arrow.STRING:
+			length := len(s.text(row))
+			sizes[i] += lengthBytes(length) + length
 		default:
 			sizes[i] += s.size(int(row), int(row)+1)
 		}
@@ -127,9 +134,14 @@ func (s *source) pack(packed []byte, places []int, rows []int32) {
 			}
 			packed[at-1] = 1
 		}
-		if word {
+		switch {
+		case word:
 			*(*[8]byte)(packed[at:]), places[i] = [8]byte(s.values[8*(s.offset+int(row)):]), at+8
-		} else {
+		case s.kind == arrow.STRING:
+			text := s.text(row)
+			at += binary.PutUvarint(packed[at:], uint64(len(text)))
+			places[i] = at + copy(packed[at:], text)
+		default:
 			places[i] = s.put(packed, at, int(row), int(row)+1)
 		}
 	}

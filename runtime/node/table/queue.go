@@ -1,11 +1,14 @@
 package table
 
-import "slices"
+import (
+	"slices"
+	"sort"
+)
 
 // Queue orders some rows of one set by a number, and then by arrival. A row that is removed leaves it by itself. The zero
 // value is empty.
 type Queue struct {
-	// run has the entries that came in order, from head on. The others are a heap.
+	// run has the entries that came almost in order, sorted from head on. The others are a heap.
 	run, heap []entry
 	head      int
 	// swept is the length at which the entries of removed rows were last taken out.
@@ -41,12 +44,23 @@ func (q *Queue) Push(r *Rows, at int64, id ID) {
 	q.push(entry{at, id, int32(r.At(id).Serial)})
 }
 
+// mostOvertaken is how many entries are moved at less cost than a heap has.
+const mostOvertaken = 256
+
 func (q *Queue) push(e entry) {
-	if len(q.run) == q.head || !e.before(q.run[len(q.run)-1]) {
-		if q.head > len(q.run)/2 {
-			q.run, q.head = q.run[:copy(q.run, q.run[q.head:])], 0
-		}
+	if q.head > len(q.run)/2 {
+		q.run, q.head = q.run[:copy(q.run, q.run[q.head:])], 0
+	}
+	end := len(q.run)
+	if end == q.head || !e.before(q.run[end-1]) {
 		q.run = append(q.run, e)
+		return
+	}
+	if from := max(q.head, end-mostOvertaken); from == q.head || !e.before(q.run[from-1]) {
+		at := from + sort.Search(end-from, func(i int) bool { return e.before(q.run[from+i]) })
+		q.run = append(q.run, e)
+		copy(q.run[at+1:], q.run[at:end])
+		q.run[at] = e
 		return
 	}
 	q.heap = append(q.heap, e)

@@ -51,14 +51,21 @@ func (l *Ledger) Capture(whole bool, sets ...*Rows) nodestate.Changes {
 	l.captured, l.saved, l.ended, l.matched = true, l.serial, nil, nil
 	var cited []int32
 	for _, r := range sets {
-		c := &capture{}
+		var c *capture
+		expected := r.unsaved.len()
+		if whole {
+			expected = r.live
+		}
 		add := func(row *Row) {
+			if c == nil {
+				c = newCapture(r, expected)
+			}
 			if use := &l.branches[row.branch]; use.ordinal == 0 {
 				use.ordinal, cited = 1, append(cited, row.branch)
 			}
 			if c.add(r, row); len(c.places) == sectionRows || len(c.packed)+len(c.places)*r.layout.nullBytes >= chunkBytes {
 				c.addTo(&changes, r)
-				c = &capture{cells: make([]int64, 0, len(c.cells)), chunk: chunk{packed: make([]byte, 0, len(c.packed))}}
+				c, expected = nil, expected-len(c.places)
 			}
 		}
 		if whole {
@@ -71,7 +78,9 @@ func (l *Ledger) Capture(whole bool, sets ...*Rows) nodestate.Changes {
 			r.unsaved.Pop()
 			add(r.At(id))
 		}
-		c.addTo(&changes, r)
+		if c != nil {
+			c.addTo(&changes, r)
+		}
 		changes.Live += r.live
 	}
 	keys := make([]*branch.Key, len(cited))
@@ -87,7 +96,18 @@ const sectionRows = 1 << 14
 // capture is a copy of some rows. They become columns beside the flow.
 type capture struct {
 	chunk
-	cells []int64
+	head [headColumns][]int64
+}
+
+// newCapture has room for up to so many rows of the usual size.
+func newCapture(r *Rows, rows int) *capture {
+	usual := int(r.cells.bytes)/r.live + 1
+	rows = min(rows, r.live, sectionRows, chunkBytes/usual+1)
+	c := &capture{chunk: chunk{packed: make([]byte, 0, rows*usual), places: make([]int, 0, rows)}}
+	for column := range c.head {
+		c.head[column] = make([]int64, 0, rows)
+	}
+	return c
 }
 
 func (c *capture) add(r *Rows, row *Row) {
@@ -95,17 +115,20 @@ func (c *capture) add(r *Rows, row *Row) {
 	if row.log != 0 {
 		log, flags = int64(r.logs[row.log-1].id), flags|located
 	}
-	c.cells = append(c.cells, int64(r.branches[row.branch].key.Life()), row.Serial, row.Time, row.Arrival, row.Detail, log, flags)
+	for column, cell := range [headColumns]int64{int64(r.branches[row.branch].key.Life()), row.Serial, row.Time, row.Arrival, row.Detail, log, flags} {
+		c.head[column] = append(c.head[column], cell)
+	}
 	c.chunk.add(r.packed(row))
 }
 
 func (c *capture) addTo(changes *nodestate.Changes, r *Rows) {
-	if len(c.cells) == 0 {
-		return
-	}
 	name, layout := r.name, r.layout
 	changes.Named = append(changes.Named, func() (nodestate.Named, error) {
-		columns := append(nodestate.IntegerColumns(headColumns, c.cells), layout.unpack(&c.chunk)...)
+		var columns []arrow.Array
+		for _, cells := range c.head {
+			columns = append(columns, columnar.Fixed(arrow.PrimitiveTypes.Int64, len(cells), nil, arrow.GetBytes(cells)))
+		}
+		columns = append(columns, layout.unpack(&c.chunk)...)
 		*c = capture{}
 		return nodestate.Named{Name: name, Table: nodestate.Table{Schema: layout.savedSchema(), Columns: columns}}, nil
 	})

@@ -2,6 +2,7 @@ package table
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
@@ -27,14 +28,23 @@ func (f *form) unpack(packed []byte, places []int) arrow.Array {
 		}
 		return columnar.Fixed(f.dataType, len(places), validity, arrow.GetBytes(words))
 	}
-	t, text := f.target(len(places)), 0
-	for i := 0; f.kind == arrow.STRING && i < len(places); i++ {
-		if has(i) {
-			length, _ := binary.Uvarint(packed[places[i]:])
-			text += int(length)
+	if f.kind == arrow.STRING {
+		offsets := make([]int32, len(places)+1)
+		for i, at := range places {
+			if offsets[i+1] = offsets[i]; has(i) {
+				length, read := binary.Uvarint(packed[at:])
+				offsets[i+1], places[i] = offsets[i]+int32(length), at+read
+			}
 		}
+		text := make([]byte, offsets[len(places)])
+		for i, at := range places {
+			if offsets[i] < offsets[i+1] {
+				places[i] += copy(text[offsets[i]:offsets[i+1]], packed[at:])
+			}
+		}
+		return columnar.Strings(len(places), validity, offsets, text)
 	}
-	t.values = make([]byte, 0, text+len(places)*f.width)
+	t := f.target(len(places))
 	for i, at := range places {
 		if has(i) {
 			places[i] = t.get(packed, at, 1)
@@ -47,6 +57,9 @@ func (f *form) unpack(packed []byte, places []int) arrow.Array {
 
 // validity reads which values are there; nil if all are.
 func (f *form) validity(packed []byte, places []int) (validity []byte) {
+	if !f.nullable && !slices.Contains(places, absent) {
+		return nil
+	}
 	for i, at := range places {
 		if at != absent && f.nullable {
 			places[i]++
@@ -79,6 +92,8 @@ func (f *form) target(rows int) *target {
 	}
 	if f.element != nil {
 		t.elements = f.element.target(rows)
+	} else {
+		t.values = make([]byte, 0, rows*max(f.width, 1))
 	}
 	return t
 }
