@@ -149,7 +149,7 @@ func (r *reading) declared(around int) []Column {
 		return instants(r.last(nspl.SlotSchema))
 	case nspl.NsplParserRULE_timestamp:
 		return instants(r.input())
-	case nspl.NsplParserRULE_groupBy:
+	case nspl.NsplParserRULE_groupBy, nspl.NsplParserRULE_latestBy:
 		return r.input()
 	case nspl.NsplParserRULE_branchBinding:
 		level, _ := r.in(nspl.NsplParserRULE_describeStatement)
