@@ -134,6 +134,7 @@ simulation: ## Run seeded clusters, deliveries and replicas with cuts, stalls, r
 	SHARE=6 ./tools/gate/check/worlds ./tools/test/simulation TestWipedFounderStartsFirst 1 12
 	SHARE=6 ./tools/gate/check/worlds ./tools/test/simulation TestPostsSurviveStalls 1 12
 	SHARE=6 ./tools/gate/check/worlds ./tools/test/simulation TestRestoreBehindAGroupThatHasMovedOn 1 12
+	SHARE=6 ./tools/gate/check/worlds ./tools/test/simulation TestGraphsOfJoinsSurviveFaults 1 30
 	./tools/gate/check/worlds ./runtime/forward TestDeliveriesSurviveFaults 1 500
 	SHARE=6 ./tools/gate/check/worlds ./runtime/replica TestCopiesSurviveFaults 1 18
 	SHARE=4 ./tools/gate/check/worlds ./controlplane/rollout TestStateSurvivesFaults 1 8

@@ -19,6 +19,8 @@
 //   - Package remote has the one Address, Dial and HTTPClient, and package clienttls their TLS. Backoff spaces retries.
 //   - HostIdentity is the only way to the credentials of the host. Package amazon has the logins of that cloud.
 //   - Status reports the connection of a source.
+//   - A source that can see its backlog reports it through Survey and Lap of its Progress, while that is Watched. Any other
+//     counts as caught up whenever it is connected, so that a join does not wait for its records.
 //   - Notices takes the gaps that a source learns of, and warnings about a connection that works.
 //   - Sessions remembers what a source has left at its system, so that a change can end it.
 //   - GroupBounds, AdmitSuspended and Settle serve a source whose system keeps the records.

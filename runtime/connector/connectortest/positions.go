@@ -2,6 +2,8 @@ package connectortest
 
 import (
 	"slices"
+	"strconv"
+	"sync"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -12,7 +14,8 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// unnumbered are the acknowledging sources whose systems give records no usable position.
+// unnumbered are the acknowledging sources whose systems give records no usable position. They cannot tell what they
+// have caught up with either.
 var unnumbered = []string{driver.MQTT, driver.Pulsar, driver.RabbitMQ, driver.SQS}
 
 // state counts records by their positions, as that of a step does.
@@ -80,4 +83,37 @@ func (s *sourceTest) watermarkWaits() {
 	require.Never(s.t, func() bool { return progress.Watermark() >= at }, 300*time.Millisecond, 10*time.Millisecond)
 	close(safe)
 	eventually(s.t, "the watermark to follow the clock", func() bool { return progress.Watermark() > at })
+}
+
+// catchesUp has rows without times of their own. Two records are always unsettled.
+func (s *sourceTest) catchesUp() {
+	progress := watermark.New(&clock.Wall{}, false)
+	progress.Open()
+	progress.Await(true)
+	var gates sync.Map
+	gate := func(record string) chan struct{} {
+		found, _ := gates.LoadOrStore(record, make(chan struct{}))
+		return found.(chan struct{})
+	}
+	s.config.Progress, s.graph.Outcome = progress, func(record string, _ int) (<-chan struct{}, error) { return gate(record), nil }
+	s.start()
+	s.send("0")
+	s.expect("0")
+	sent := time.Now()
+	caughtUp := func() bool {
+		asked := time.Now()
+		lag := progress.Tell("i", "node").Lag
+		return lag != watermark.NoLag && asked.Add(-time.Duration(lag)).After(sent)
+	}
+	s.send("1")
+	require.Never(s.t, caughtUp, 300*time.Millisecond, 10*time.Millisecond)
+	settled := 0
+	eventually(s.t, "the source to catch up", func() bool {
+		if len(s.graph.Records()) > settled {
+			s.send(strconv.Itoa(settled + 2))
+			close(gate(strconv.Itoa(settled)))
+			settled++
+		}
+		return caughtUp()
+	})
 }

@@ -108,6 +108,7 @@ func sourceCases(t *testing.T, declared *driver.Source, mode revision.AckMode) m
 		if !slices.Contains(unnumbered, declared.Name) {
 			cases["state counts each record once"] = (*sourceTest).countedOnce
 			cases["the watermark waits for an open record"] = (*sourceTest).watermarkWaits
+			cases["catches up although it is never idle"] = (*sourceTest).catchesUp
 		}
 		cases["repeats after a timeout"] = (*sourceTest).silent
 		cases["leaves an unsettled record to its successor"] = (*sourceTest).unsettled

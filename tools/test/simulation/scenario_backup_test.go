@@ -47,11 +47,14 @@ type archiving struct {
 
 // withBroker runs a test on three settled nodes without a domain. The way to the broker takes no time: its client waits
 // for answers under mutexes, and the time of a bubble would then stand still.
-func withBroker(t *testing.T, seed uint64, test func(*testing.T, *archiving)) {
+func withBroker(t *testing.T, seed uint64, test func(*testing.T, *archiving), adjustments ...func(*simulation.Process, *server.Config)) {
 	c, sinks, network := &archiving{}, new(outlets), new(kfake.VirtualNetwork)
 	config := simulation.Config{Seed: seed, Conditions: simnet.Conditions{Latency: 200 * time.Microsecond}, Settings: electing}
 	config.Server = func(p *simulation.Process, config *server.Config) {
 		sinks.connect(p, config)
+		for _, adjust := range adjustments {
+			adjust(p, config)
+		}
 		others := config.Connectors
 		config.Connectors = func(table *intake.Table, clients *application.Table) connector.Registry {
 			all := others(table, clients)
