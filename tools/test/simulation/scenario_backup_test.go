@@ -52,9 +52,6 @@ func withBroker(t *testing.T, seed uint64, test func(*testing.T, *archiving), ad
 	config := simulation.Config{Seed: seed, Conditions: simnet.Conditions{Latency: 200 * time.Microsecond}, Settings: electing}
 	config.Server = func(p *simulation.Process, config *server.Config) {
 		sinks.connect(p, config)
-		for _, adjust := range adjustments {
-			adjust(p, config)
-		}
 		others := config.Connectors
 		config.Connectors = func(table *intake.Table, clients *application.Table) connector.Registry {
 			all := others(table, clients)
@@ -70,6 +67,9 @@ func withBroker(t *testing.T, seed uint64, test func(*testing.T, *archiving), ad
 			if reached := c.reached.Load(); reached != nil {
 				(*reached)(at)
 			}
+		}
+		for _, adjust := range adjustments {
+			adjust(p, config)
 		}
 	}
 	synctest.Test(t, func(t *testing.T) {

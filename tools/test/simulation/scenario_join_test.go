@@ -18,7 +18,11 @@ import (
 	"nervix/controlplane/client"
 	"nervix/controlplane/server"
 	"nervix/generated/document"
+	"nervix/generated/driver"
 	"nervix/runtime/budget"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/application"
+	"nervix/runtime/connector/intake"
 	"nervix/runtime/execution"
 	"nervix/tools/harness/effort"
 	"nervix/tools/test/simulation"
@@ -45,7 +49,37 @@ type joining struct {
 func withJoins(t *testing.T, seed uint64, test func(*testing.T, *joining), adjustments ...func(*simulation.Process, *server.Config)) {
 	withBroker(t, seed, func(t *testing.T, c *archiving) {
 		test(t, &joining{archiving: c, epoch: time.Now().Add(-30 * 24 * time.Hour).Truncate(24 * time.Hour)})
-	}, adjustments...)
+	}, append(adjustments, slowReaders)...)
+}
+
+// slowReaders lets each group of Kafka records take its BATCH TIMEOUT. A backlog would be read in no time otherwise.
+func slowReaders(_ *simulation.Process, config *server.Config) {
+	others := config.Connectors
+	config.Connectors = func(table *intake.Table, clients *application.Table) connector.Registry {
+		all := others(table, clients)
+		open := all[driver.Kafka].OpenSource
+		all[driver.Kafka] = connector.System{OpenSource: func(ctx context.Context, config connector.SourceConfig) (connector.Source, error) {
+			source, err := open(ctx, config)
+			return &slowReader{Source: source, each: time.Duration(config.Delivery.BatchTimeout)}, err
+		}}
+		return all
+	}
+}
+
+type slowReader struct {
+	connector.Source
+	connector.Admission
+	each time.Duration
+}
+
+func (r *slowReader) Run(ctx context.Context, admission connector.Admission) error {
+	r.Admission = admission
+	return r.Source.Run(ctx, r)
+}
+
+func (r *slowReader) Admit(ctx context.Context, payloads connector.Payloads) (connector.Attempt, error) {
+	time.Sleep(r.each)
+	return r.Admission.Admit(ctx, payloads)
 }
 
 // buffering gives the domains a memory limit for their joins. The heap of the test causes no pressure.
@@ -96,8 +130,8 @@ func (c *joining) endpoint(name string) string {
 
 // consumer reads so many records in each span of time. rest lies between its fields and its route.
 func (c *joining) consumer(name string, records int, span time.Duration, rest, branch string) string {
-	return fmt.Sprintf("CREATE INGESTOR %[1]s FROM KAFKA log TOPIC %[1]s OFFSET BY CONSUMER GROUP %[2]s_%[1]s MODE ACK PARALLEL MAX %[3]d BATCH TIMEOUT 1ms ACK TIMEOUT 5s "+
-		"RETRY POLICY BACKOFF 50ms MAX 200ms ON QUIESCE SUSPEND %[4]s %[5]s INTO %[1]s %[6]s FLUSH EACH %[7]dms MAX BATCH SIZE 1MiB;",
+	return fmt.Sprintf("CREATE INGESTOR %[1]s FROM KAFKA log TOPIC %[1]s OFFSET BY CONSUMER GROUP %[2]s_%[1]s MODE ACK PARALLEL MAX %[3]d BATCH TIMEOUT %[7]dms ACK TIMEOUT 5s "+
+		"RETRY POLICY BACKOFF 50ms MAX 200ms ON QUIESCE SUSPEND %[4]s %[5]s INTO %[1]s %[6]s;",
 		name, c.domain, records, factFields, rest, branch, span.Milliseconds())
 }
 
