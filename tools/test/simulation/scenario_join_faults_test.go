@@ -60,7 +60,6 @@ func (c *joining) drawGraph(random *rand.Rand, sources []stream, matches []strin
 		g.steps = append(g.steps, "INGESTOR "+source.name)
 	}
 	streams := slices.Clone(sources)
-	var ends []string
 	for n, match := range matches {
 		left := streams[random.IntN(len(streams))]
 		rights := slices.DeleteFunc(slices.Clone(streams), func(s stream) bool {
@@ -76,12 +75,12 @@ func (c *joining) drawGraph(random *rand.Rand, sources []stream, matches []strin
 		}
 		g.statements = append(g.statements, fmt.Sprintf("CREATE JOIN %[1]s FROM %[2]s WITH %[3]s ON k = right.k MATCH %[4]s ON MISSING NULL "+
 			"INTO %[1]s INHERIT k SET id = (input.id * 1009 + coalesce(right.id, -1) + 1) %% 1000000007 * 4 + %[5]d;", made.name, left.name, right.name, match, n))
-		streams, ends = append(streams, made), append(ends, made.name)
+		g.statements = append(g.statements, strings.NewReplacer("pairs", made.name, "out", made.name).Replace(emitsPairs))
+		streams = append(streams, made)
 		if !g.branched {
 			g.steps = append(g.steps, "JOIN "+made.name)
 		}
 	}
-	g.statements = append(g.statements, strings.Replace(emitsPairs, "pairs", strings.Join(ends, ", "), 1))
 	return g
 }
 
