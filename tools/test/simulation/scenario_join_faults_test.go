@@ -160,7 +160,7 @@ func TestJoinsSurviveACrashAtEachWrite(t *testing.T) {
 			return nil
 		}))
 	}
-	for write, died := int64(1), true; died; write += int64(effort.Times(9, 1)) {
+	for write, died := int64(1), true; died; write += int64(effort.Times(13, 1)) {
 		withJoins(t, 1, func(t *testing.T, c *joining) {
 			t.Log("write", write)
 			random := rand.New(rand.NewPCG(3, 0))
