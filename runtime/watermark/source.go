@@ -40,6 +40,8 @@ const (
 	// Starting lasts until the source has reached its system, and Joining until it knows its partitions.
 	Starting
 	Joining
+	// Loading lasts until a poll has admitted its first answer, which may be a whole table.
+	Loading
 )
 
 // Source is the progress of one ingestor. It is safe for concurrent use. What a connector calls does nothing on a

@@ -296,6 +296,10 @@ func measuresTime(graph *revision.ExecutionRevision) bool {
 			if operation.Width.Duration > 0 || operation.Emit != nil && operation.Emit.TTL > 0 {
 				return true
 			}
+		case *revision.Join:
+			if operation.Match != revision.JoinMatchLatest || operation.TTL > 0 {
+				return true
+			}
 		default:
 			return true
 		}

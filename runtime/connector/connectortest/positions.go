@@ -117,3 +117,17 @@ func (s *sourceTest) catchesUp() {
 		return caughtUp()
 	})
 }
+
+func (s *sourceTest) loads() {
+	s.config.Progress = watermark.New(&clock.Wall{}, false)
+	s.config.Progress.Open()
+	s.config.Progress.Await(true)
+	caughtUp := func() bool { return s.config.Progress.Tell("i", "node").Lag != watermark.NoLag }
+	release := s.graph.Block()
+	s.send("a")
+	s.start()
+	eventually(s.t, "backpressure", func() bool { return s.graph.Attempts() > 0 })
+	require.Never(s.t, caughtUp, 300*time.Millisecond, 10*time.Millisecond)
+	release()
+	eventually(s.t, "the source to catch up", caughtUp)
+}

@@ -86,6 +86,10 @@ func sourceCases(t *testing.T, declared *driver.Source, mode revision.AckMode) m
 		cases["reports a gap"] = (*sourceTest).gap
 		cases["a change strands and doubles nothing"] = func(s *sourceTest) { s.changes(1, 1, 1) }
 	}
+	asks := len(declared.Modes) > 1 && declared.Name != driver.Endpoint && !slices.Contains(unnumbered, declared.Name)
+	if polls || asks {
+		cases["catches up only when its backlog is admitted"] = (*sourceTest).loads
+	}
 	if declared.Headers {
 		cases["passes headers"] = (*sourceTest).headers
 	}

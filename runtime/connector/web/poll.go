@@ -17,6 +17,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/remote"
 	"nervix/runtime/net/httprule"
+	"nervix/runtime/watermark"
 )
 
 // afterFailure keeps a short EVERY from hammering a server that fails.
@@ -106,6 +107,7 @@ func (p *poller) Run(ctx context.Context, admission connector.Admission) error {
 		defer p.trail.start(ctx, admission)()
 	}
 	defer p.leave()
+	p.config.Progress.Stall(watermark.Loading, true)
 	defer time.AfterFunc(startupTimeout, p.MarkReady).Stop()
 	p.poll()
 	p.MarkReady()
@@ -154,6 +156,9 @@ func (p *poller) Next(ctx context.Context) (record, int, error) {
 			return r, len(r.payload), nil
 		}
 		p.markIfAdmitted()
+		if p.up && len(p.queue.Rest()) == 0 {
+			p.config.Progress.Stall(watermark.Loading, false)
+		}
 		if p.size.Store(0); ctx.Err() != nil || !clock.Sleep(ctx, time.Until(p.due)) {
 			return record{}, 0, context.Cause(ctx)
 		}
