@@ -79,7 +79,7 @@ func (t *Task) passBarriers() {
 
 // stages are the places of a task where rows wait, in the order in which rows pass them.
 var stages = [...]func(*barrier, *Task){
-	(*barrier).remote, (*barrier).source, (*barrier).queued, (*barrier).collected, (*barrier).retained, (*barrier).unsent, (*barrier).routed,
+	(*barrier).remote, (*barrier).source, (*barrier).queued, (*barrier).collected, (*barrier).retained, (*barrier).unsent, (*barrier).routed, (*barrier).untaken,
 }
 
 // hastyStages are those of a barrier that pauses sources. Behind a long flush it would come when the memory is full.
@@ -142,9 +142,6 @@ func (b *barrier) retained(t *Task) {
 				b.Held = min(b.Held, t.stateful.Earliest())
 			}
 		}
-		if b.Side != nil {
-			b.Side.Behind = b.Side.Behind || c.outbox.Failing() || !t.Joins() && t.awaitsEnd()
-		}
 		c.mu.Unlock()
 		b.fences = append(b.fences, c.outbox.Fence())
 	}
@@ -166,5 +163,24 @@ func (b *barrier) routed(t *Task) {
 		if out.buffer != nil && slices.ContainsFunc(b.hops[0].relays, out.target.Has) {
 			b.fences = append(b.fences, out.buffer.Fence())
 		}
+	}
+}
+
+// untaken lets a LATEST table catch up only with the stored results that consumers have taken. Their sources count them as
+// settled, and a result that is on its way may still be lost with a cluster node, and come again behind the barrier.
+func (b *barrier) untaken(t *Task) {
+	c := t.writeAhead
+	switch {
+	case b.Side == nil || b.Aligned || c == nil || len(b.hops) == 1 || t.redates():
+	case t.env.Replayed:
+		b.Side.Behind = b.Side.Behind || !t.Joins() && t.awaitsEnd()
+	default:
+		end := c.outbox.End()
+		b.fences = append(b.fences, func() bool {
+			c.mu.Lock()
+			defer c.mu.Unlock()
+			b.Side.Behind = b.Side.Behind || c.outbox.Failing()
+			return b.Side.Behind || c.outbox.Taken(end)
+		})
 	}
 }

@@ -48,22 +48,26 @@ func (c *joining) fill(random *rand.Rand, rows int) (sources []stream) {
 	return sources
 }
 
-// drawGraph lets only a source fill a LATEST table, and only rows with different times one of ASOF.
+// drawGraph lets no join fill a LATEST table, and gives ASOF only versions with different times.
 func (c *joining) drawGraph(random *rand.Rand, sources []stream, matches []string) (g joinGraph) {
 	branch := ""
 	g.branched = random.IntN(3) == 0
 	if g.branched {
 		g.statements, branch = []string{"CREATE BRANCH by_k (k I64) TTL 1h PARTITIONS 2;"}, "BRANCHED BY by_k"
 	}
-	for _, source := range sources {
+	streams := slices.Clone(sources)
+	for i, source := range sources {
 		g.statements = append(g.statements, c.consumer(source.name, 1<<random.IntN(4), time.Duration(20+random.IntN(100))*time.Millisecond, dated, branch))
 		g.steps = append(g.steps, "INGESTOR "+source.name)
+		if random.IntN(3) == 0 { // its source has settled the rows that it stores
+			streams[i].name += "_once"
+			g.statements = append(g.statements, fmt.Sprintf("CREATE DEDUPLICATOR %[1]s_once FROM %[1]s DEDUPLICATE ON id MAX TIME 1h INTO %[1]s_once;", source.name))
+		}
 	}
-	streams := slices.Clone(sources)
 	for n, match := range matches {
 		left := streams[random.IntN(len(streams))]
 		rights := slices.DeleteFunc(slices.Clone(streams), func(s stream) bool {
-			return s.name == left.name || !s.plain || match == "LATEST" && len(s.name) > 1
+			return s.name == left.name || !s.plain || match == "LATEST" && s.name[0] == 'j'
 		})
 		right := rights[random.IntN(len(rights))]
 		made := stream{name: fmt.Sprint("j", n), plain: left.plain && !strings.HasPrefix(match, "WITHIN")}
