@@ -17,6 +17,7 @@ import (
 	"nervix/generated/statement"
 	"nervix/grammar"
 	"nervix/grammar/format"
+	"nervix/runtime/store/statename"
 )
 
 // assess notes what the change pauses and whose state it ends.
@@ -53,7 +54,7 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
 	}
 	for _, key := range planner.EmptyTables(base, target) {
 		if at := p.changeAt(key); at >= 0 {
-			d.Changes[at].Note = planner.EmptyTable
+			d.Changes[at].Note = statename.EmptyTable
 		}
 	}
 	if p.Present.running {

@@ -61,9 +61,6 @@ func orZero(span *model.Duration) int64 {
 	return span.Nanoseconds
 }
 
-// EmptyTable tells what EmptyTables means for a step.
-const EmptyTable = "a relay has no history, so its table is empty until its sources send their rows again"
-
 // EmptyTables lists the joins and windows whose table begins anew with a change, behind an ingestor that was there before.
 func EmptyTables(before, after *registry.Graph) (keys []model.Key) {
 	existed := func(key model.Key) bool {

@@ -13,6 +13,7 @@ import (
 	"nervix/generated/machine"
 	"nervix/generated/model"
 	"nervix/generated/record"
+	"nervix/runtime/store/statename"
 )
 
 // Lines returns the report for people. A selected operation comes first, with its step.
@@ -48,7 +49,7 @@ func (r *Inspection) Lines() []string {
 		t.line("keeps", fmt.Sprintf("%d group(s) of %s; a new aggregate counts only the rows from the commit on; %s", d.Rows, keyText(d.Node), planner.QuietGroups))
 	}
 	for _, key := range r.EmptyTables {
-		t.line("empty table", keyText(key)+"; "+planner.EmptyTable)
+		t.line("empty table", keyText(key)+"; "+statename.EmptyTable)
 	}
 	operations, steps := r.ordered()
 	for _, o := range operations {

@@ -8,6 +8,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/partition"
+	"nervix/runtime/store/statename"
 )
 
 // Emptied are the steps that began without their state because no disk had it.
@@ -44,7 +45,7 @@ func (h *Holdings) FollowStore(desired *revision.ExecutionRevision, runs Runs) {
 	if e.Steps = stateful; first {
 		e.At, e.start = time.Now(), 0
 		for _, step := range stateful {
-			h.warn(step, 0, fmt.Sprintf("node '%s' has nothing of the domain on its disk, so it begins there without its state", h.config.Node))
+			h.warn(step, 0, fmt.Sprintf("node '%s' has nothing of the domain on its disk, so it begins there without its state", h.config.Node)+tableHint(stepOf(desired, step)))
 		}
 	}
 	switch {
@@ -61,11 +62,26 @@ func (h *Holdings) FollowStore(desired *revision.ExecutionRevision, runs Runs) {
 func (h *Holdings) beganEmpty(desired *revision.ExecutionRevision, step revision.Identity) {
 	e := &h.emptied
 	e.Steps, e.At = append(slices.Clone(e.Steps), step), time.Now()
-	h.warn(step, 0, fmt.Sprintf("no node has a copy of its state, so it begins on node '%s' without it", h.config.Node))
+	h.warn(step, 0, fmt.Sprintf("no node has a copy of its state, so it begins on node '%s' without it", h.config.Node)+tableHint(stepOf(desired, step)))
 	if desired.Mode == revision.BuildModeRunning {
 		e.start = desired.StartVersion
 		h.config.Metrics.FailoversTotal.With(metric.DomainLabels{Domain: h.config.Domain}).Inc()
 	}
+}
+
+// tableHint ends the warning about a step that begins without its state. The step may be nil.
+func tableHint(step *revision.Node) string {
+	if step == nil {
+		return ""
+	}
+	if plan, is := step.Plan.(*revision.Processor); is {
+		join, _ := plan.Operation.(*revision.Join)
+		window, _ := plan.Operation.(*revision.WindowProcessor)
+		if join != nil && join.Match != revision.JoinMatchWithin || window != nil && window.Latest != nil {
+			return "; " + statename.EmptyTable
+		}
+	}
+	return ""
 }
 
 // reviewStore reports the state of steps that were dropped while this process did not run. Without their definitions

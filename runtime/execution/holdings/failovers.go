@@ -100,7 +100,7 @@ func hasState(desired *revision.ExecutionRevision, step *revision.Node) bool {
 
 // tellArrival reports that a step with state has failed over to this node.
 func (h *Holdings) tellArrival(step *revision.Node) {
-	begins := "without its state"
+	begins := "without its state" + tableHint(step)
 	if rows, is := h.entries[PlaceOf(h.config.Domain, step.Identity)].(*materialized); is && rows.inherited {
 		begins = "with the copy that was there"
 	} else if step.Identity.Kind != revision.NodeKindRelay && h.hasOwned(step) {

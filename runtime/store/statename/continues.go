@@ -10,6 +10,9 @@ import (
 // KeepsAggregates is a line in the name of a window that saves aggregates instead of rows.
 const KeepsAggregates = "EMIT EACH"
 
+// EmptyTable tells people what it means for a join or for LATEST BY to begin without its state.
+const EmptyTable = "a relay has no history, so its table is empty until its sources send their rows again"
+
 // Carry tells how the saved values of a window find their places. The lists are nil when they have them already,
 // and for other state.
 type Carry struct {
