@@ -326,6 +326,7 @@ func (j *joining) stored() int {
 // wish does what a restart has left, and returns what the join then waits for.
 func (j *joining) wish() operator.Wish {
 	j.task.tick(j.t.Context())
+	j.task.deadline()
 	return j.sides.wish
 }
 
