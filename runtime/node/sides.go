@@ -96,10 +96,7 @@ func (s *sides) from(side int) *upstream {
 	return s.right.Load()
 }
 
-func (s *sides) Dated(side int) bool {
-	from := s.from(side)
-	return len(from.sources) > 0 && !from.arrivals && !from.redated
-}
+func (s *sides) Dated(side int) bool { return s.from(side).dated() }
 
 func (s *sides) Latest() map[int64]int64 { return s.latest }
 

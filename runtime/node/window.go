@@ -30,6 +30,7 @@ type windowProcessor struct {
 	// keySchema is the branch schema when some route reads the key; nil otherwise.
 	keySchema *revision.Schema
 	windows   *window.Set
+	latest    *latestBy // nil without LATEST BY
 	running   runningTime
 	probe     probe
 	resumed   *upstream // whose sources were told how far they had come
@@ -50,6 +51,10 @@ type windowProcessor struct {
 }
 
 func (w *windowProcessor) Process(ctx context.Context, r *operator.Rows) {
+	if w.latest != nil {
+		w.update(ctx, r)
+		return
+	}
 	result, whole := w.task.host.keepValues(ctx, r, w.arguments, program.OperationWindow, w)
 	if !whole {
 		return

@@ -9,6 +9,7 @@ import (
 
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/branch"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/node/window"
@@ -25,6 +26,10 @@ func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) 
 		task: b.task, plan: plan, arguments: b.Values(&plan.Arguments, b.inputSide(), program.OperationWindow),
 		windows: window.NewSet(plan, origin), nextProbe: math.MinInt64, earliestProbe: math.MinInt64, nextTry: math.MinInt64,
 		step: int64(xxh3.HashSeed(b.planned.PlanIdentity, b.env.Revision.StartVersion)),
+	}
+	if plan.Latest != nil {
+		w.windows, b.task.positions = window.NewLatest(plan, b.input), []ack.Position{}
+		w.latest = &latestBy{deletes: b.Filter(plan.Latest.Delete, program.OperationWindow), forgetting: math.MaxInt64, rested: math.MinInt64}
 	}
 	if plan.Emit != nil {
 		budget := b.env.Budget
@@ -80,7 +85,7 @@ func (k stoppedWindows) Size() operator.Size {
 
 func (k stoppedWindows) PassTo(next operator.Transform, carry statename.Carry) bool {
 	w, same := next.(*windowProcessor)
-	if !same {
+	if !same || !w.windows.Fits(k.windows) {
 		return false
 	}
 	w.windows.TakeOver(k.windows, carry, w.task.clock.Now())
@@ -88,12 +93,22 @@ func (k stoppedWindows) PassTo(next operator.Transform, carry statename.Carry) b
 	return true
 }
 
-type restoredWindows struct{ *window.Restoring }
+type (
+	restoredWindows struct{ *window.Restoring }
+	restoredRows    struct{ *window.RestoringRows }
+)
 
 func (r restorers) VisitWindowProcessor(plan *revision.WindowProcessor) operator.RestoredTransform {
+	if plan.Latest != nil {
+		return restoredRows{window.NewRestoringRows(plan, &r.revision.Schemas[r.planned.Plan.(*revision.Processor).Schema])}
+	}
 	return restoredWindows{window.NewRestoring(plan)}
 }
 
 func (r restoredWindows) Finish(cited *branch.Cited) operator.StoppedState {
 	return stoppedWindows{r.Restoring.Finish(cited)}
+}
+
+func (r restoredRows) Finish(cited *branch.Cited) operator.StoppedState {
+	return stoppedWindows{r.RestoringRows.Finish(cited)}
 }

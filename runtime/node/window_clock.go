@@ -84,6 +84,10 @@ func (w *windowProcessor) Start() {
 	w.readClock(w.lastRows, w.task.upstream.Load())
 	w.emitted = w.task.writeAhead.outbox.End()
 	w.windows.EmitFor(w.step, w.lastRows)
+	if w.latest != nil {
+		w.latest.started = w.lastRows
+		w.forgetDeletions(w.lastRows)
+	}
 }
 
 // closingDeadline returns the next time at which a window may close, or a group expire.

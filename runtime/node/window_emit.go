@@ -64,9 +64,18 @@ func (w *windowProcessor) mayEmit() bool {
 	return true
 }
 
+// nextEmission returns the time from which the changes are to be emitted; false without any.
+func (w *windowProcessor) nextEmission() (int64, bool) {
+	due, changed := w.windows.NextEmission()
+	if w.latest != nil {
+		due = max(due, w.latest.rested)
+	}
+	return due, changed
+}
+
 // orEmission returns the earlier of a deadline and that of the changes. Consumers wake the task when they take a result.
 func (w *windowProcessor) orEmission(at int64, pending bool) (int64, bool) {
-	due, changed := w.windows.NextEmission()
+	due, changed := w.nextEmission()
 	if changed && due < w.nextTry {
 		w.task.locked(func() {
 			if !w.mayEmit() {
@@ -80,7 +89,13 @@ func (w *windowProcessor) orEmission(at int64, pending bool) (int64, bool) {
 	return at, pending
 }
 
-func (w *windowProcessor) Deadline() (int64, bool) { return w.orEmission(w.closingDeadline()) }
+func (w *windowProcessor) Deadline() (int64, bool) {
+	at, pending := w.closingDeadline()
+	if l := w.latest; l != nil && l.forgetting != math.MaxInt64 && (!pending || l.forgetting < at) {
+		at, pending = l.forgetting, true
+	}
+	return w.orEmission(at, pending)
+}
 
 func (w *windowProcessor) Tick(ctx context.Context, now int64) bool {
 	if w.plan.Emit == nil {
@@ -90,7 +105,7 @@ func (w *windowProcessor) Tick(ctx context.Context, now int64) bool {
 	if at, pending := w.closingDeadline(); !w.endless() && pending && at <= now && w.closeDue(ctx, now) {
 		return true
 	}
-	switch due, changed := w.windows.NextEmission(); {
+	switch due, changed := w.nextEmission(); {
 	case !changed || due > now:
 		w.task.notices.Warn(delaySubject, "") // the window that waited may have closed
 	case w.mayEmit():
@@ -102,10 +117,16 @@ func (w *windowProcessor) Tick(ctx context.Context, now int64) bool {
 }
 
 func (w *windowProcessor) expire(now int64) {
-	if w.endless() {
-		w.readClock(now, w.task.upstream.Load())
-		w.windows.Expire()
+	if !w.endless() {
+		return
 	}
+	w.readClock(now, w.task.upstream.Load())
+	if w.latest == nil {
+		w.windows.Expire()
+		return
+	}
+	w.windows.ExpireRows(now)
+	w.forgetDeletions(now)
 }
 
 // delay puts off an emission that is late by some time.
@@ -135,13 +156,18 @@ func (w *windowProcessor) Flush(ctx context.Context) {
 func (w *windowProcessor) emitChanges(ctx context.Context, now int64) {
 	plain := slices.DeleteFunc(slices.Clone(w.task.outputs), func(out *output) bool { return out.ranking != nil })
 	ranked := slices.DeleteFunc(slices.Clone(w.task.outputs), func(out *output) bool { return out.ranking == nil })
-	w.windows.EmitChanges(now, len(plain) > 0, len(ranked) > 0, mostEmissions, func(whole bool) {
+	take := func(whole bool) {
 		if whole {
 			w.emit(ctx, now, nil, ranked)
 		} else {
 			w.emit(ctx, now, nil, plain)
 		}
-	})
+	}
+	if w.latest != nil {
+		w.emitRows(now, len(plain) > 0, len(ranked) > 0, take)
+	} else {
+		w.windows.EmitChanges(now, len(plain) > 0, len(ranked) > 0, mostEmissions, take)
+	}
 	w.emitted, w.nextTry = w.task.writeAhead.outbox.End(), math.MinInt64
 	w.task.notices.Warn(delaySubject, "")
 }

@@ -4,21 +4,15 @@ import (
 	"context"
 	"maps"
 	"math"
-	"time"
 
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
+	"nervix/runtime/node/table"
 	"nervix/runtime/watermark"
 )
 
 // none is no time yet. end is the time after all input, and that of a wish for nothing.
 const none, end = watermark.None, int64(math.MaxInt64)
-
-// Wall time for which LATEST keeps a deletion, and between two looks at the logs that may have committed some.
-const (
-	deletionMemory = time.Hour
-	commitPause    = time.Second
-)
 
 // behind returns the time that lies a span before another. Nothing lies behind the end.
 func behind(time, span int64) int64 {
@@ -91,12 +85,12 @@ func (j *join) forget(now int64) {
 		j.table.Expire(min(j.times[left], j.Earliest()), j.plan.TTL)
 	}
 	if j.forgetsDeletions() {
-		arrived := clock.Sub(now, j.host.DomainTime(deletionMemory))
+		arrived := clock.Sub(now, j.host.DomainTime(table.DeletionMemory))
 		if arrived < j.started {
 			arrived = none
 		}
 		if j.committing = end; j.table.Forget(arrived) {
-			j.committing = clock.Add(now, j.host.DomainTime(commitPause))
+			j.committing = clock.Add(now, j.host.DomainTime(table.CommitPause))
 		}
 	}
 }
@@ -110,7 +104,7 @@ func (j *join) nextForgetting() int64 {
 	if !j.forgetsDeletions() || j.deletionsSince == end {
 		return end
 	}
-	return min(j.committing, clock.Add(max(j.deletionsSince, j.started), j.host.DomainTime(deletionMemory)))
+	return min(j.committing, clock.Add(max(j.deletionsSince, j.started), j.host.DomainTime(table.DeletionMemory)))
 }
 
 // planWish finds the next times of the sides that would change something.

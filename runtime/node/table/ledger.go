@@ -75,6 +75,9 @@ func (l *Ledger) Settle() {
 	}
 }
 
+// Pinned returns the number of branches that have rows.
+func (l *Ledger) Pinned() int { return len(l.numbers) }
+
 // Evicted lists the branches that have ended and still have rows.
 func (l *Ledger) Evicted() []*branch.Key { return branch.Ended(l.numbers) }
 

@@ -2,6 +2,7 @@ package table
 
 import (
 	"math"
+	"time"
 
 	"nervix/runtime/clock"
 	"nervix/runtime/node/correlate"
@@ -22,6 +23,10 @@ type Table struct {
 	// No row that can expire is earlier than oldest. The last search for such rows went up to the time expired.
 	oldest, expired int64
 }
+
+// A table without versions keeps a deletion for DeletionMemory at most. While one waits for a commit, its owner calls Forget
+// after each CommitPause.
+const DeletionMemory, CommitPause = time.Hour, time.Second
 
 // NewTable returns an empty table.
 func NewTable(ledger *Ledger, layout *Layout, versions bool) *Table {

@@ -2,7 +2,7 @@ package window
 
 import "nervix/runtime/clock"
 
-// ages orders the groups of a ledger by their last rows. It is a ring in which group n has place n+1, and place 0 lies
+// ages orders the groups of a ledger by their last rows, or the rows of LATEST BY. It is a ring in which group n has place n+1, and place 0 lies
 // between the newest and the oldest. A place that is in no ring points at itself.
 type ages []struct{ older, newer int32 }
 
@@ -21,7 +21,11 @@ func (a *ages) renew(group int32) {
 func (a ages) remove(group int32) {
 	link := a[group+1]
 	a[link.older].newer, a[link.newer].older = link.newer, link.older
+	a[group+1].older, a[group+1].newer = group+1, group+1
 }
+
+// after returns the next newer group, or -1.
+func (a ages) after(group int32) int32 { return a[group+1].newer - 1 }
 
 // oldest returns -1 without a group.
 func (a ages) oldest() int32 {

@@ -24,6 +24,8 @@ type closing struct {
 	closed  bool
 	// endless tells that the window has no bounds. Each group then has the times of its rows.
 	endless bool
+	// failed are those of its emissions that have failed already.
+	failed []Failed
 }
 
 // errNoValue is the cause for a group that lacks a value which cannot be null.
@@ -41,6 +43,7 @@ func (w *Set) finishPane(c closing, p *pane) {
 func (w *Set) finish(c *closing) {
 	whole, out := &w.whole, &w.emitted
 	first, failed := len(out.Low), len(out.Failed)
+	out.Failed = append(out.Failed, c.failed...)
 	low, high := int64(math.MaxInt64), int64(math.MinInt64)
 	for group := range whole.groups {
 		record := whole.record(group)

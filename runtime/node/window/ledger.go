@@ -205,7 +205,12 @@ func (w *Set) rebuild(l *ledger, origins []int) {
 }
 
 // NextEmission returns the domain time by which some change is to be emitted; false without any.
-func (w *Set) NextEmission() (int64, bool) { return w.changed.Next() }
+func (w *Set) NextEmission() (int64, bool) {
+	if w.table != nil {
+		return w.table.due, len(w.table.changed) > 0
+	}
+	return w.changed.Next()
+}
 
 // EmitChanges finishes what has changed, under a new version. It calls take whenever about most results wait for Take.
 // Those are first the changed groups, if plain is set, and then all groups of their windows, if whole is.
@@ -236,7 +241,11 @@ func (w *Set) EmitChanges(now int64, plain, whole bool, most int, take func(whol
 
 // ChangeAll makes every group of EMIT EACH due for an emission.
 func (w *Set) ChangeAll(now int64) {
-	if w.plan.Emit == nil {
+	if w.table != nil {
+		w.table.changeAll(now)
+		w.saved.version = true
+	}
+	if w.stored == nil {
 		return
 	}
 	for _, state := range w.windows {

@@ -132,6 +132,9 @@ func (w *Set) Stop() { w.saved.stopped = true }
 
 // Capture returns what changed since the previous call, or everything.
 func (w *Set) Capture(whole bool) nodestate.Changes {
+	if w.table != nil {
+		return w.captureRows(whole)
+	}
 	saved := &w.saved
 	changes := nodestate.Changes{Live: w.rows + w.entries + 3*len(w.windows), Gone: saved.gone}
 	if whole {

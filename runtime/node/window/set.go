@@ -24,8 +24,10 @@ type Set struct {
 	slot span
 	// endless is what Endless tells, and histograms tells that some aggregate is one.
 	endless, histograms bool
-	// stored is nil without EMIT EACH.
+	// stored is nil without ledgers.
 	stored *groupsForm
+	// table is nil without LATEST BY. With it, the set has no windows.
+	table *latest
 	State
 	saved savedWindows
 	spare sparePanes
@@ -115,8 +117,9 @@ func NewSet(plan *revision.WindowProcessor, origin uint64) *Set {
 	w.part.layout = w.whole.layout
 	w.drops = plan.UntilEnd && !w.whole.readsRows && !slices.ContainsFunc(w.owners, func(owner int) bool { return owner >= 0 })
 	w.histograms = slices.ContainsFunc(plan.Accumulators, func(a revision.Accumulator) bool { return a.Histogram != nil })
-	if plan.Emit != nil {
-		w.endless, w.stored = Endless(plan), newGroupsForm(w.whole.layout)
+	w.endless = Endless(plan)
+	if plan.Emit != nil && plan.Latest == nil {
+		w.stored = newGroupsForm(w.whole.layout)
 	}
 	if plan.Emit != nil || foldsBatches(plan, w.whole.layout) {
 		w.view.values = make([]series, len(plan.ArgumentTypes))
@@ -425,6 +428,9 @@ func (w *Set) arm(state *window) {
 
 // Drop forgets branches, and returns the number of their rows.
 func (w *Set) Drop(keys []*branch.Key) int {
+	if w.table != nil {
+		return w.table.drop(keys)
+	}
 	before := w.rows
 	for _, key := range keys {
 		state := w.windows[key]
@@ -448,13 +454,26 @@ func (w *Set) Drop(keys []*branch.Key) int {
 }
 
 // Evicted lists the branches that have ended and are not dropped yet.
-func (w *Set) Evicted() []*branch.Key { return branch.Ended(w.windows) }
+func (w *Set) Evicted() []*branch.Key {
+	if w.table != nil {
+		return w.table.rows.Evicted()
+	}
+	return branch.Ended(w.windows)
+}
 
-// Size returns the retained rows and their bytes. With EMIT EACH each group is a row.
-func (w *Set) Size() (rows int, bytes int64) { return w.rows, w.bytes }
+// Size returns the retained rows and their bytes. Each group of a ledger is a row.
+func (w *Set) Size() (rows int, bytes int64) {
+	if w.table != nil {
+		return w.table.size()
+	}
+	return w.rows, w.bytes
+}
 
 // Open counts the windows that have rows.
 func (w *Set) Open() (count int) {
+	if w.table != nil {
+		return w.table.rows.Pinned()
+	}
 	for _, state := range w.windows {
 		open, _, _ := state.size()
 		count += open
@@ -467,16 +486,23 @@ func (w *Set) Pinned() bool { return w.pins > 0 }
 
 // Discard unpins the branches of a set that is not used any more.
 func (w *Set) Discard() {
+	if w.table != nil {
+		w.table.rows.Discard()
+	}
 	for _, state := range w.windows {
 		w.unpin(state)
 	}
 }
 
-// TakeOver continues from another set. It leaves the times of the rows alone even if the domain clock was set back:
+// TakeOver continues from another set that Fits. It leaves the times of the rows alone even if the domain clock was set back:
 // they are event times.
 func (w *Set) TakeOver(from *Set, carry statename.Carry, now int64) {
 	origin := w.origin
 	w.State = from.State
+	if w.table != nil {
+		w.table.takeOver(from.table, now)
+		return
+	}
 	if carry.Arguments != nil {
 		w.rearrange(carry)
 	}

@@ -79,8 +79,13 @@ func (w *window) leaving(step revision.WindowBound, full bool) int {
 	return count
 }
 
-// Deadline returns the time, of the kind of Closed, at which the next window ends or a group expires.
-func (w *Set) Deadline() (int64, bool) { return w.due.Next() }
+// Deadline returns the time, of the kind of Closed, at which the next window ends or a group or row expires.
+func (w *Set) Deadline() (int64, bool) {
+	if w.table != nil {
+		return w.table.nextExpiry()
+	}
+	return w.due.Next()
+}
 
 // DueAt reports whether a window ends at or before such a time.
 func (w *Set) DueAt(at int64) bool { return w.due.Expired(at) != nil }
