@@ -211,7 +211,7 @@ models: $(BIN)/onnx ## Run ONNX's own node tests, and check the Python that make
 $(BIN)/duckdb:
 	$(CONDA) $(abspath $@) duckdb-cli
 
-duckdb: build $(BIN)/duckdb ## Compare expressions, windows and totals with DuckDB on random tables; KILLS=100 kills a server before PostgreSQL so often
+duckdb: build $(BIN)/duckdb ## Compare expressions, windows, totals and joins with DuckDB on random tables; KILLS=100 kills servers so often
 	DUCKDB=$(abspath $(BIN))/duckdb/bin/duckdb $(PART) -count=1
 
 # MySQL runs as the user nobody, who may be unable to read bin/.

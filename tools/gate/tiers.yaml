@@ -139,7 +139,7 @@
       run: ^TestNodeTestsOfONNX$
 - target: duckdb
   tier: full
-  when: [tools/test/duckdb, runtime/node/window, tools/bench/peers/nexmark]
+  when: [tools/test/duckdb, runtime/node/window, runtime/node/join, runtime/node/table, tools/bench/peers/nexmark]
   lane: computing
   debian: [postgresql]
   tests:

@@ -39,7 +39,7 @@ type servers struct {
 const logSource = "KAFKA log TOPIC rows OFFSET BY CONSUMER GROUP totals"
 
 func startServers(t *testing.T, tb table, nodes int, logPartitions int32) *servers {
-	broker, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(logPartitions, "rows"), kfake.GroupMinSessionTimeout(time.Millisecond))
+	broker, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(logPartitions, sides[:]...), kfake.GroupMinSessionTimeout(time.Millisecond))
 	require.NoError(t, err)
 	t.Cleanup(broker.Close)
 	// The fake broker does not answer a member that it drops during a rebalance, so rebalances have a short limit.
