@@ -65,7 +65,7 @@ func (b *bench) writeQuery(name string) (title, inputs string) {
 	check(err)
 	graph, views := "CREATE DOMAIN nexmark;\n", "SET threads = 1;\n"
 	for _, s := range streams {
-		if regexp.MustCompile(`FROM ` + s.name + `\b`).Match(steps) {
+		if regexp.MustCompile(`(FROM|WITH) ` + s.name + `\b`).Match(steps) {
 			graph += fmt.Sprintf("CREATE INGESTOR %s FROM ENDPOINT '/%[1]s' MODE NO_ACK SEQUENTIAL ON QUIESCE REJECT RETRY AFTER 1s\n"+
 				"  DECODE JSON (%s) TIMESTAMP AT ts INTO %[1]s;\n", s.name, s.fields)
 			views += fmt.Sprintf("CREATE VIEW %s AS FROM read_json('%[1]s.jsonl', format = 'newline_delimited', columns = {%s});\n", s.name, sqlColumns.Replace(s.fields))
