@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -23,7 +24,7 @@ import (
 	"nervix/tools/harness/launch"
 )
 
-// current keeps the highest version of each group of the queries 15 to 17.
+// current keeps the highest version of each group of the queries 15 to 19.
 type current struct {
 	mu     sync.Mutex
 	groups map[string]version
@@ -32,6 +33,7 @@ type current struct {
 type version struct {
 	Channel       string
 	Auction, Bids int
+	Bidder, Place int
 	Version       int64
 	line          []byte
 }
@@ -46,7 +48,11 @@ func (c *current) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			w.WriteHeader(http.StatusBadRequest)
 			return
 		}
-		if key := fmt.Sprint(v.Channel, v.Auction); v.Version > c.groups[key].Version {
+		key := fmt.Sprint(v.Channel, v.Auction)
+		if v.Bids == 0 { // the result is a bid: the last one of its bidder, or one with a rank
+			key = fmt.Sprint(v.Auction, cmp.Or(v.Place, v.Bidder))
+		}
+		if v.Version > c.groups[key].Version {
 			v.line = bytes.Replace(bytes.TrimSpace(line), fmt.Appendf(nil, `"version":%d,`, v.Version), nil, 1)
 			c.groups[key] = v
 		}
@@ -63,6 +69,7 @@ func (c *current) read() (lines []byte, bids int) {
 }
 
 // TestAServerKeepsNexmarkCurrent posts the bids in parts. The day never ends, and after each part the results count every bid so far.
+// Those of the queries 18 and 19 count nothing. They come from a table of the bids, and are compared at the end.
 func TestAServerKeepsNexmarkCurrent(t *testing.T) {
 	duckdb := os.Getenv("DUCKDB")
 	if duckdb == "" {
@@ -76,7 +83,8 @@ func TestAServerKeepsNexmarkCurrent(t *testing.T) {
 	writeEvents(b.dir, 50_000)
 	bids, err := os.ReadFile(filepath.Join(b.dir, "bid.jsonl"))
 	require.NoError(t, err)
-	for _, name := range []string{"q15", "q16", "q17"} {
+	tables := map[string]string{"q18": " LATEST BY auction, bidder", "q19": " LATEST BY ts, bidder, price"}
+	for _, name := range []string{"q15", "q16", "q17", "q18", "q19"} {
 		t.Run(name, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), effort.Patience)
 			defer cancel()
@@ -96,7 +104,10 @@ func TestAServerKeepsNexmarkCurrent(t *testing.T) {
 			b.writeQuery("nexmark/" + name)
 			daily, err := os.ReadFile(filepath.Join(b.dir, "query.nspl"))
 			require.NoError(t, err)
-			graph := strings.NewReplacer("INTO result SET", "EMIT EACH 10ms INTO result SET version = window_version(),", "NO_ACK SEQUENTIAL", "ACK PARALLEL MAX 10000").Replace(string(daily)) +
+			graph := strings.NewReplacer(
+				"WIDTH ALL", "WIDTH ALL"+tables[name], "INTO result SET", "EMIT EACH 10ms INTO result SET version = window_version(),",
+				"NO_ACK SEQUENTIAL", "ACK PARALLEL MAX 10000",
+			).Replace(string(daily)) +
 				"CREATE CLIENT sink TYPE HTTP CONFIG {'endpoint' = '" + sink.URL + "'};" +
 				"CREATE EMITTER out FROM result TO HTTP sink PATH '/' ENCODE JSON BATCH MAX MESSAGES 1000 MAX SIZE 1MiB; START;"
 			require.NoError(t, os.WriteFile(filepath.Join(b.dir, "query.nspl"), []byte(graph), 0o600))
@@ -109,10 +120,17 @@ func TestAServerKeepsNexmarkCurrent(t *testing.T) {
 				require.NoError(t, err)
 				require.NoError(t, answer.Body.Close())
 				require.Equal(t, http.StatusOK, answer.StatusCode)
+				if tables[name] != "" {
+					continue
+				}
 				for sent += len(part); counted < sent && ctx.Err() == nil; time.Sleep(4 * poll) {
 					got, counted = results.read()
 				}
 				require.Equal(t, sent, counted)
+			}
+			if tables[name] != "" {
+				run(cli, "--address", server.Session, "--domain", "nexmark", "-c", "STOP;") // its drain emits the last changes
+				got, _ = results.read()
 			}
 			require.NoError(t, os.WriteFile(filepath.Join(b.dir, "got.json"), got, 0o600))
 			run(duckdb, "-no-init", "-bail", "-f", "query.sql")

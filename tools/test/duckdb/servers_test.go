@@ -157,7 +157,12 @@ func TestTotalsOnServers(t *testing.T) {
 					})
 				}
 			}
-			counted := func(v *versions) error { return atLeast(v.name, v.rows, s.sent) }
+			counted := func(v *versions) error {
+				if totals[slices.Index(got, v)].latest != "" {
+					return atLeast(v.name, v.rows, 1)
+				}
+				return atLeast(v.name, v.rows, s.sent)
+			}
 			right := func(v *versions) error { return v.against(want[v.name]) }
 
 			s.execute("CREATE DOMAIN d;", "BEGIN;"+graph+"COMMIT;", "START;")
@@ -182,14 +187,15 @@ func TestTotalsOnServers(t *testing.T) {
 // TestKillsLeaveTotalsRightInPostgres also splits the partitions, and takes the database away for 0.6 s for each kill.
 func TestKillsLeaveTotalsRightInPostgres(t *testing.T) {
 	kills := max(effort.Kills(6), 3)
-	table, kept := drawYear(t, 300*kills), totals[:2]
+	table, kept := drawYear(t, 300*kills), totals[:3]
 	database, s := postgrestest.Start(t), startServers(t, table, 1, 3)
 	graph := s.client + graphOf(table, logSource+" MODE ACK PARALLEL MAX 20 ON QUIESCE SUSPEND", 2, "10ms", kept) +
 		"CREATE CLIENT db TYPE POSTGRES CONFIG {'addr' = '" + strings.ReplaceAll(database.URL(database.Address), "'", "%27") + "'};"
 	for _, w := range kept {
 		q := w.question(false)
 		createTable(t, database, table, q)
-		graph += fmt.Sprintf("CREATE EMITTER %s_out FROM %[1]s TO POSTGRES db INSERT TO TABLE %[1]s ON CONFLICT ('%s') DO UPDATE IF NEWER 'version';", w.name, strings.Join(q.key, "', '"))
+		graph += fmt.Sprintf("CREATE EMITTER %s_out FROM %[1]s TO POSTGRES db INSERT TO TABLE %[1]s ON CONFLICT ('%s') DO UPDATE IF NEWER 'version' OR DELETE WHEN rows = 0;",
+			w.name, strings.Join(q.key, "', '"))
 	}
 	s.execute("CREATE DOMAIN d;", "BEGIN;"+graph+"COMMIT;", "START;")
 	counted := func() int {
@@ -230,6 +236,9 @@ func TestKillsLeaveTotalsRightInPostgres(t *testing.T) {
 		looks = append(looks, func() error {
 			got := newVersions(q)
 			got.add(t, []byte(strings.Join(database.Must(t, "SELECT to_json(t) FROM "+w.name+" t"), "\n")))
+			if len(got.latest) > len(want) {
+				return fmt.Errorf("%s has %d rows for %d groups", w.name, len(got.latest), len(want))
+			}
 			return got.against(want)
 		})
 		s.until(looks[len(looks)-1])

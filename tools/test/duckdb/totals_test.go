@@ -36,6 +36,8 @@ type total struct {
 	// branched windows have a branch for each k.
 	branched bool
 	groups   []string
+	// latest is the key of LATEST BY, and where the condition of its input.
+	latest, where string
 	// since and until are the bounds of the window of a row in SQL, in a zone. WIDTH ALL has none.
 	since, until, zone string
 }
@@ -55,6 +57,9 @@ func calendar(name, unit, zone string, branched bool, groups ...string) total {
 var totals = []total{
 	{name: "of_keys", width: "ALL", branched: true, groups: []string{"b"}},
 	calendar("berlin", "DAY", "Europe/Berlin", true),
+	// Its few rows move between groups all the time, which empty and return. PostgreSQL would not delete one with a null.
+	{name: "of_rows", width: "ALL", branched: true, groups: []string{"s"}, latest: "n", where: "n IS NOT NULL AND k IS NOT NULL AND s IS NOT NULL"},
+	{name: "of_table", width: "ALL", groups: []string{"k", "b"}, latest: "m", where: "m IS NOT NULL"},
 	{name: "whole", width: "ALL"},
 	{name: "of_pairs", width: "ALL", groups: []string{"k", "n"}},
 	{
@@ -69,6 +74,16 @@ var totals = []total{
 	calendar("kathmandu", "YEAR", "Asia/Kathmandu", true),
 }
 
+// deleting tells the rows that delete their key, in both languages.
+const deleting = "x < -30.0"
+
+func (w total) selected() (set, columns string) {
+	if w.latest != "" {
+		return selected(aggregates, exact)
+	}
+	return selected(aggregates)
+}
+
 // graphOf reads the table from a source, and gives each total a relay of its name.
 func graphOf(tb table, source string, partitions int, interval string, totals []total) string {
 	var fields []string
@@ -79,9 +94,12 @@ func graphOf(tb table, source string, partitions int, interval string, totals []
 		CREATE INGESTOR given FROM %s DECODE JSON (%s) TIMESTAMP AT ts INTO plain INTO keyed BRANCHED BY by_k;`, partitions, source, strings.Join(fields, ", "))
 	for _, w := range totals {
 		from, extent := "plain", w.width
-		set, _ := selected(aggregates)
+		set, _ := w.selected()
 		if w.branched {
 			from, set = "keyed", set+", k = branch.k"
+		}
+		if w.latest != "" {
+			from, extent = from+" WHERE "+w.where, extent+" LATEST BY "+w.latest+" DELETE WHEN "+deleting
 		}
 		if w.groups != nil {
 			extent += " GROUP BY " + strings.Join(w.groups, ", ")
@@ -107,9 +125,14 @@ func (w total) question(ended bool) question {
 		closed = fmt.Sprint(ended, " OR until + INTERVAL 4 HOUR <= (SELECT max(ts) FROM rows)")
 	}
 	// Only the short form makes 0 of a sum of nulls.
-	_, all := selected(aggregates)
+	_, all := w.selected()
 	all = strings.Replace(all, "coalesce(sum(m), 0)", "sum(m)", 1)
-	q.query = fmt.Sprintf("SELECT *, %s AS closed FROM (SELECT %s FROM rows GROUP BY ALL)", closed, strings.Join(append(grouped, all), ", "))
+	from := "rows"
+	if w.latest != "" {
+		from = fmt.Sprintf("(FROM rows WHERE %s QUALIFY row_number() OVER (PARTITION BY %s%s ORDER BY ts DESC) = 1) WHERE (%s) IS NOT TRUE",
+			w.where, w.latest, map[bool]string{true: ", k"}[w.branched], deleting)
+	}
+	q.query = fmt.Sprintf("SELECT *, %s AS closed FROM (SELECT %s FROM %s GROUP BY ALL)", closed, strings.Join(append(grouped, all), ", "), from)
 	return q
 }
 
@@ -147,8 +170,10 @@ func (v *versions) add(t *testing.T, lines []byte) {
 	}
 }
 
+// against leaves out the groups that have lost all rows.
 func (v *versions) against(want []row) error {
-	if err := v.differences(want, slices.Collect(maps.Values(v.latest))); err != nil {
+	got := slices.DeleteFunc(slices.Collect(maps.Values(v.latest)), func(r row) bool { return r["rows"] == 0.0 })
+	if err := v.differences(want, got); err != nil {
 		return fmt.Errorf("%s: %w", v.name, err)
 	}
 	return nil
