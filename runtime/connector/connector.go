@@ -70,6 +70,10 @@ type Position struct {
 	Time time.Time
 	// Tombstone tells that the record has no value. Its payload is nil.
 	Tombstone bool
+	// Deleted tells that the record stands for a row that is gone.
+	Deleted bool
+	// Unordered tells that the record is one of many in no order of time, so that no other makes it late.
+	Unordered bool
 	// Log lets state downstream know the record when it comes again; nil if it never does.
 	Log *ack.Log
 	// Properties has further metadata of the source as texts, under the names of spec/connector.
@@ -133,6 +137,11 @@ type SourceConfig struct {
 	Headers, Metadata bool
 	// Framing is what the codec allows.
 	Framing Framing
+	// Codec and its Schema let a source that knows the shape of its records refuse them as a whole. They may be nil.
+	Codec  *revision.Codec
+	Schema *revision.Schema
+	// Retained is told how many bytes the system keeps for the source; it may be nil.
+	Retained func(bytes int64)
 	// Signaling is the protocol of the endpoint or the client; nil without one.
 	Signaling *socket.Protocol
 	// Clock is that of the domain and Origin where its sources begin; nil without a START AT.
