@@ -68,10 +68,8 @@ type Position struct {
 	// Key is nil for a record without one, and Time is zero for one without a timestamp.
 	Key  []byte
 	Time time.Time
-	// Tombstone tells that the record has no value. Its payload is nil.
+	// Tombstone tells that the record deletes its key. The payload of such a record of Kafka is nil.
 	Tombstone bool
-	// Deleted tells that the record stands for a row that is gone.
-	Deleted bool
 	// Unordered tells that the record is one of many in no order of time, so that no other makes it late.
 	Unordered bool
 	// Log lets state downstream know the record when it comes again; nil if it never does.

@@ -215,9 +215,11 @@ func mayShowValue(e *pgconn.PgError) bool {
 }
 
 // trouble words a failure that is not about a row, without the login and without values.
-func (d *database) trouble(err error) error {
+func (d *database) trouble(err error) error { return trouble(d.config, err) }
+
+func trouble(config *pgconn.Config, err error) error {
 	if e, answered := errors.AsType[*pgconn.PgError](err); answered {
-		message := strings.ReplaceAll(e.Message, quote(d.config.User), `"…"`)
+		message := strings.ReplaceAll(e.Message, quote(config.User), `"…"`)
 		// A trigger or a type may repeat a value. While logging in there is none, and the user may have no way to the log.
 		if _, connecting := errors.AsType[*pgconn.ConnectError](err); !connecting && mayShowValue(e) {
 			message = "the server reports an error; its log has the message"
