@@ -54,7 +54,7 @@ func (b *builder) generalRoute(path string, tree nspl.IGeneralRouteContext) *mod
 func (b *builder) timestamp(path string, tree nspl.ITimestampContext) model.Timestamp {
 	b.mark(path, tree)
 	if field := tree.Field(); field != nil {
-		return &model.TimestampAt{Field: b.folded(join(path, "field"), field)}
+		return &model.TimestampAt{Field: b.folded(join(path, "field"), field), Metadata: b.flag(join(path, "metadata"), tree.METADATA())}
 	}
 	return &model.TimestampNow{}
 }
@@ -153,6 +153,24 @@ func (b sources) VisitRedisStreamSource(source nspl.IRedisStreamSourceContext) m
 		Field:     b.build.payloadField(b.path, source.PayloadField()),
 		Instances: b.build.instances(b.path, source.Instances()), Mode: b.build.sourceMode(join(b.path, "mode"), source.LogMode()),
 	}
+}
+
+func (b sources) VisitPostgresSource(source nspl.IPostgresSourceContext) model.Source {
+	result := &model.PostgresSource{
+		Client:      b.build.folded(join(b.path, "client"), source.ClientRef()),
+		Publication: b.build.external(join(b.path, "publication"), source.ExternalName(0)), Slot: b.build.external(join(b.path, "slot"), source.ExternalName(1)),
+		WithoutSnapshot: b.build.flag(join(b.path, "without_snapshot"), source.SNAPSHOT()),
+	}
+	switch path, mode := join(b.path, "mode"), source.QueueMode(); {
+	case mode == nil:
+		result.Mode = b.build.sourceMode(path, nil)
+	case mode.AckParallel() == nil:
+		result.Mode = b.build.ackSequential(path, mode.AckSequential())
+	default:
+		b.build.mark(path, mode)
+		result.Mode = logModes{b.build, path}.VisitAckParallel(mode.AckParallel())
+	}
+	return result
 }
 
 func (b *builder) payloadField(path string, tree nspl.IPayloadFieldContext) string {

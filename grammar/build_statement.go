@@ -95,6 +95,15 @@ func (b statements) VisitResetWasm(tree nspl.IResetWasmContext) statement.Statem
 	return b.build.reset(tree)
 }
 
+func (b statements) VisitRewindIngestor(tree nspl.IRewindIngestorContext) statement.Statement {
+	result := &statement.RewindIngestor{Name: b.build.folded("name", tree.IngestorRef())}
+	if written := tree.Instant(); written != nil {
+		result.To = &statement.RewindPoint{}
+		result.To.Text, result.To.Instant = b.build.instant("to.text", written)
+	}
+	return result
+}
+
 func (b statements) VisitLookup(tree nspl.ILookupContext) statement.Statement {
 	return &statement.Lookup{
 		HashMap: b.build.folded("hash_map", tree.HashMapRef()), Key: b.build.literalValue("key", tree.LiteralValue()),
@@ -228,7 +237,7 @@ func (b *builder) start(tree nspl.IStartDomainContext) statement.Statement {
 	b.mark("at", at)
 	point := &statement.StartPoint{Now: at.NOW() != nil, Rate: 1}
 	if written := at.Instant(); written != nil {
-		b.instant(point, written)
+		point.Text, point.Instant = b.instant("at.text", written)
 	}
 	if rate := at.TimeRate(); rate != nil {
 		point.Rate = b.timeRate(rate)
@@ -236,26 +245,27 @@ func (b *builder) start(tree nspl.IStartDomainContext) statement.Statement {
 	return &statement.StartDomain{At: point}
 }
 
-// instant reads the point in time at which a clock starts. A bare word has the place of one and is
+// instant reads a point in time. A bare word has the place of one and is
 // none, whatever it says.
-func (b *builder) instant(point *statement.StartPoint, tree nspl.IInstantContext) {
-	b.mark("at.text", tree)
-	point.Text = tree.GetText()
+func (b *builder) instant(path string, tree nspl.IInstantContext) (text string, nanoseconds int64) {
+	b.mark(path, tree)
+	text = tree.GetText()
 	if written := tree.QUOTED(); written != nil {
-		point.Text = b.unquoted(written.GetSymbol())
+		text = b.unquoted(written.GetSymbol())
 	}
 	wrong := func(reason string) {
-		b.fault(&failure.InvalidInstant{Text: clip(point.Text), Reason: reason, Place: b.place(tree)})
+		b.fault(&failure.InvalidInstant{Text: clip(text), Reason: reason, Place: b.place(tree)})
 	}
-	at, err := time.Parse(time.RFC3339Nano, point.Text)
+	at, err := time.Parse(time.RFC3339Nano, text)
 	switch {
-	case err != nil || !rfc3339.MatchString(point.Text):
+	case err != nil || !rfc3339.MatchString(text):
 		wrong("it is not RFC 3339 with an offset")
 	case at.Before(earliest) || at.After(latest):
 		wrong("it lies outside of " + earliest.Format(time.RFC3339Nano) + " to " + latest.Format(time.RFC3339Nano))
 	default:
-		point.Instant = at.UnixNano()
+		nanoseconds = at.UnixNano()
 	}
+	return text, nanoseconds
 }
 
 // timeRate reads the speed of a clock.

@@ -74,6 +74,12 @@ func (r renderer) VisitRedisStreamSource(s *model.RedisStreamSource) string {
 		instances(s.Instances) + " MODE " + model.VisitSourceMode(s.Mode, r)
 }
 
+// VisitPostgresSource renders FROM POSTGRES.
+func (r renderer) VisitPostgresSource(s *model.PostgresSource) string {
+	return "POSTGRES " + s.Client + " PUBLICATION " + external(s.Publication) + " SLOT " + external(s.Slot) +
+		when(s.WithoutSnapshot, " WITHOUT SNAPSHOT") + " MODE " + model.VisitSourceMode(s.Mode, r)
+}
+
 // VisitRedisStreamSink renders TO REDIS STREAM.
 func (r renderer) VisitRedisStreamSink(s *model.RedisStreamSink) string {
 	text := "REDIS STREAM " + s.Client + " KEY " + external(s.Stream) + " FIELD " + external(s.Field)
@@ -255,8 +261,10 @@ func (renderer) VisitMongoDBSink(s *model.MongoDBSink) string {
 	return "MONGODB " + s.Client + " INSERT TO COLLECTION " + external(s.Collection) + values(s.Values) + conflict(s.Conflict) + maxBatch(s.MaxBatch) + requestMode(s.Retry)
 }
 
-func values(columns []model.ColumnValue) string {
-	return " VALUES {" + each(columns, ", ", func(c model.ColumnValue) string { return quote(c.Column) + " = " + RenderExpr(c.Value) }) + "}"
+func values(columns []model.ColumnValue) string { return " VALUES " + columnValues(columns) }
+
+func columnValues(columns []model.ColumnValue) string {
+	return "{" + each(columns, ", ", func(c model.ColumnValue) string { return quote(c.Column) + " = " + RenderExpr(c.Value) }) + "}"
 }
 
 func conflict(c *model.Conflict) string {

@@ -157,7 +157,9 @@ func (renderer) VisitQuiesceReject(q *model.QuiesceReject) string {
 func (renderer) VisitTimestampNow(*model.TimestampNow) string { return "NOW" }
 
 // VisitTimestampAt renders TIMESTAMP AT.
-func (renderer) VisitTimestampAt(t *model.TimestampAt) string { return "AT " + t.Field }
+func (renderer) VisitTimestampAt(t *model.TimestampAt) string {
+	return "AT " + when(t.Metadata, "metadata.") + t.Field
+}
 
 // VisitSinkNoAck renders NO_ACK of a sink.
 func (renderer) VisitSinkNoAck(m *model.SinkNoAck) string { return "NO_ACK" + retry(m.Retry) }

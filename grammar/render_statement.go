@@ -122,6 +122,14 @@ func (renderer) VisitUploadResource(s *statement.UploadResource) string {
 	return "UPLOAD RESOURCE " + s.Name + " VERSION " + quote(s.Directory)
 }
 
+// VisitRewindIngestor renders REWIND INGESTOR.
+func (renderer) VisitRewindIngestor(s *statement.RewindIngestor) string {
+	if s.To == nil {
+		return "REWIND INGESTOR " + s.Name
+	}
+	return "REWIND INGESTOR " + s.Name + " TO " + quote(s.To.Text)
+}
+
 // VisitResetState renders RESET WASM PROCESSOR.
 func (r renderer) VisitResetState(s *statement.ResetState) string {
 	return "RESET WASM PROCESSOR " + s.Processor + " STATE" + prefixed(" IN DOMAIN ", s.Domain) +

@@ -58,6 +58,7 @@ func (checks) NatsSink() connector.Check         { return nats.Check }
 func (checks) RedisSource() connector.Check      { return redis.Check }
 func (checks) RedisSink() connector.Check        { return redis.Check }
 func (checks) PostgresSink() connector.Check     { return postgres.Check }
+func (checks) PostgresSource() connector.Check   { return postgres.Check }
 func (checks) MySQLSink() connector.Check        { return mysql.Check }
 func (checks) MongoDBSink() connector.Check      { return mongodb.Check }
 func (checks) SQSSource() connector.Check        { return sqs.Check }

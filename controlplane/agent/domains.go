@@ -276,7 +276,7 @@ func plan(d *applied, committed *state.Domain, view *state.View) (*revision.Exec
 	moved := slices.DeleteFunc(scheduler.Moved(d.schedule, committed.Schedule), func(key model.Key) bool {
 		return scheduler.FailedOver(d.schedule, committed.Schedule, key)
 	})
-	delta := planner.Delta(d.revision, desired, quiesce.Classify(base, candidate, running, moved...))
+	delta := planner.Delta(d.revision, desired, quiesce.Classify(base, candidate, running, append(scheduler.Rewound(d.schedule, committed.Schedule), moved...)...))
 	if view.Replicates() {
 		if _, rebuilds := delta.Change.(*revision.Rebuild); rebuilds {
 			// No heir may begin before the last write of the partition that it is split from.

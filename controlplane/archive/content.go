@@ -106,6 +106,7 @@ type Domain struct {
 	Origin       *Origin    `json:"origin,omitempty"`
 	Resources    []Resource `json:"resources,omitempty"`
 	Resets       []Reset    `json:"resets,omitempty"`
+	Rewinds      []Rewind   `json:"rewinds,omitempty"`
 	Places       []Place    `json:"places,omitempty"`
 	Groups       []Group    `json:"consumer_groups,omitempty"`
 	// Unsent counts the rows that waited for a sink or a consumer at the cut, and that the archive lacks.
@@ -147,6 +148,14 @@ type Reset struct {
 	Processor    string `json:"processor"`
 	Number       uint64 `json:"number"`
 	Branch       Hex    `json:"branch,omitempty"`
+	StartVersion uint64 `json:"start_version"`
+}
+
+// Rewind is one that the offsets of an ingestor may still lack; see record.SourceRewind.
+type Rewind struct {
+	Ingestor     string `json:"ingestor"`
+	Number       uint64 `json:"number"`
+	At           *int64 `json:"at,omitempty"`
 	StartVersion uint64 `json:"start_version"`
 }
 

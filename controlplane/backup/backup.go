@@ -160,6 +160,9 @@ func (c *cut) describe(places []archive.Place) error {
 		for _, reset := range n.Resets {
 			taken.Resets = append(taken.Resets, archive.Reset{Processor: n.Key.Name, Number: reset.Number, Branch: reset.Branch, StartVersion: reset.StartVersion})
 		}
+		if rewind := n.Rewind; rewind != nil && c.kind != archive.Configuration {
+			taken.Rewinds = append(taken.Rewinds, archive.Rewind{Ingestor: n.Key.Name, Number: rewind.Number, At: rewind.At, StartVersion: rewind.StartVersion})
+		}
 	}
 	if c.kind != archive.Configuration && r.StartVersion > 0 {
 		taken.Groups = c.consumerGroups(d)

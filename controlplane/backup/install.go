@@ -137,6 +137,13 @@ func (r *restore) completion(view *state.View, d *domainPlan, written []record.C
 			entry.Resets = append(entry.Resets, record.Reset{Number: reset.Number, Branch: reset.Branch, StartVersion: reset.StartVersion})
 		}
 	}
+	for _, rewind := range d.from.Rewinds {
+		// Without its offsets, a source would take the rewind for one that is still due.
+		entry := scheduler.Find(placed, model.Key{Kind: model.KindIngestor, Name: rewind.Ingestor})
+		if entry != nil && r.statement.Without == statement.RestoreOmissionNone {
+			entry.Rewind = &record.SourceRewind{Number: rewind.Number, At: rewind.At, StartVersion: rewind.StartVersion}
+		}
+	}
 	change := &record.DomainCompletion{Domain: d.record.Name, Copies: written, Resume: d.resumes, Base: current.Record.Revision, Nodes: placed.Nodes}
 	if d.resumes {
 		change.Clock = (*record.DomainClock)(d.from.Clock)

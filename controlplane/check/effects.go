@@ -175,6 +175,8 @@ func (e effects) VisitDescribeResource(s *statement.DescribeResource) error {
 
 func (e effects) VisitResetState(s *statement.ResetState) error { return e.d.reset(s) }
 
+func (e effects) VisitRewindIngestor(s *statement.RewindIngestor) error { return e.d.rewind(s) }
+
 func (e effects) VisitShowCreate(s *statement.ShowCreate) error {
 	return e.d.addressed(s.Key, s.Entity)
 }

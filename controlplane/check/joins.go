@@ -151,7 +151,7 @@ func readsFromStart(client *model.Client) (earliest bool) {
 // joinedTable warns of a join before the table of MATCH LATEST. The rows that wait in it count as arrived.
 func joinedTable(graph *registry.Graph, m *model.Join) []error {
 	for _, step := range graph.Upstream(registry.Relays(m.Right.Inputs)...) {
-		if step.Kind == model.KindJoin {
+		if graph.JoinsSides(step) {
 			return []error{&failure.IncompleteTable{
 				Reason: "MATCH LATEST does not wait for the rows that wait in join '" + step.Name + "'",
 				Advice: "chain the joins on their left sides, so that each has a table of its own", Place: failure.AtPath("right"),

@@ -29,6 +29,17 @@ func (d *domain) reset(s *statement.ResetState) error {
 	return nil
 }
 
+func (d *domain) rewind(s *statement.RewindIngestor) error {
+	key := model.Key{Kind: model.KindIngestor, Name: s.Name}
+	if err := d.needs(key, "name"); err != nil {
+		return err
+	}
+	if ingestor, ok := certain[*model.Ingestor](d, key); ok {
+		return target.Rewind(ingestor, s.To != nil)
+	}
+	return nil
+}
+
 func (d *domain) describe(s *statement.DescribeModel) error {
 	if err := d.addressed(s.Key, s.Entity); err != nil {
 		return err

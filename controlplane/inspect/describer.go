@@ -45,6 +45,11 @@ func (d describer) VisitJoin(m *model.Join) bool {
 	return true
 }
 
+func (d describer) VisitLookupJoin(m *model.LookupJoin) bool {
+	d.lookupJoin(m)
+	return true
+}
+
 func (d describer) VisitWASMProcessor(m *model.WASMProcessor) bool {
 	d.guest(m)
 	return true

@@ -51,6 +51,9 @@ func timestamp(t model.Timestamp) string {
 	case *model.TimestampNow:
 		return "NOW"
 	case *model.TimestampAt:
+		if t.Metadata {
+			return "AT metadata." + t.Field
+		}
 		return "AT " + t.Field
 	}
 	return "-"

@@ -71,6 +71,37 @@ func (d *description) join(m *model.Join) {
 	d.metrics(local)
 }
 
+func (d *description) lookupJoin(m *model.LookupJoin) {
+	d.head("join")
+	d.placement()
+	d.line("left", from(m.Left.Inputs))
+	d.line("lookup", grammar.RenderLookup(m.Target))
+	d.line("codec", m.Codec)
+	d.line("branch", branchName(m.Branching))
+	d.line("mode", attachment(m.Detached))
+	cache := "none"
+	if m.Cache != nil {
+		cache = m.Cache.Text
+	}
+	d.line("cache", cache)
+	d.line("on missing", grammar.RenderMissing(m.Missing))
+	d.durability(false)
+	local, _ := d.local()
+	d.connection(local)
+	if r := local.Join; r != nil && r.Lookup != nil {
+		d.line("missing_rows", r.Missing)
+		d.line("waiting_rows", r.Waiting)
+		d.line("asked_keys", r.Lookup.Asked)
+		if m.Cache != nil {
+			d.line("cache_hits", r.Lookup.Hits)
+			d.line("cache_keys", r.Lookup.CacheKeys)
+			d.line("cache_bytes", r.Lookup.CacheBytes)
+		}
+	}
+	d.routes(m.Routes, m.Branching)
+	d.metrics(local)
+}
+
 // standing writes what a running join has counted, and what it waits for.
 func (d *description) standing(m *model.Join, r *message.JoinReading) {
 	d.line("missing_rows", r.Missing)

@@ -94,6 +94,10 @@ func (l connectorLowering) NatsSink(m *model.NatsSink) *revision.NatsSink {
 	return &revision.NatsSink{Client: l.client(m.Client), Subject: m.Subject}
 }
 
+func (l connectorLowering) PostgresSource(m *model.PostgresSource) *revision.PostgresSource {
+	return &revision.PostgresSource{Client: l.client(m.Client), Publication: m.Publication, Slot: m.Slot, WithoutSnapshot: m.WithoutSnapshot}
+}
+
 func (l connectorLowering) PrometheusSource(m *model.PrometheusSource) *revision.PrometheusSource {
 	return &revision.PrometheusSource{Client: l.client(m.Client), Query: m.Query, Every: m.Every.Nanoseconds}
 }

@@ -61,7 +61,8 @@ func narrow(previous, desired *revision.ExecutionRevision, change *quiesce.Resul
 		switch {
 		case old == nil:
 			swap.Added = append(swap.Added, node.Identity)
-		case old.Placement.Primary != node.Placement.Primary, old.Placement.EveryNode != node.Placement.EveryNode, slices.Contains(structural, partition.Step(node.Identity)):
+		case old.Placement.Primary != node.Placement.Primary, old.Placement.EveryNode != node.Placement.EveryNode, slices.Contains(structural, partition.Step(node.Identity)),
+			rewound(old, node):
 			swap.Changed = append(swap.Changed, node.Identity)
 		case !old.Placement.Equal(&node.Placement), !bytes.Equal(old.PlanIdentity, node.PlanIdentity):
 			dynamic.Nodes = append(dynamic.Nodes, revision.DynamicNode{Node: node.Identity})

@@ -61,6 +61,45 @@ func orZero(span *model.Duration) int64 {
 	return span.Nanoseconds
 }
 
+// lookupJoin plans a processor that saves nothing.
+func (t *tables) lookupJoin(m *contract.LookupJoin) *revision.Processor {
+	operation := &revision.Lookup{
+		Target: model.VisitLookupTarget[revision.LookupTarget](m.Model.Target, targetLowering{t, m.MediaType}), Key: t.values(m.Key),
+		Codec: t.codec(m.Model.Codec), Cache: orZero(m.Model.Cache), KeepsMissing: m.Model.Missing == nil, MissingRelay: t.timeout(&m.Left),
+	}
+	for _, value := range m.Key {
+		operation.KeyTypes = append(operation.KeyTypes, value.Facts().Type)
+	}
+	lowered := &revision.Processor{
+		Detached: m.Model.Detached, Schema: t.schema(m.Left.Inputs[0].Relay.Model.Schema), Operation: operation, Inputs: t.inputs(m.Left.Inputs, m.Left.Collect),
+	}
+	for i := range m.Routes {
+		lowered.Routes = append(lowered.Routes, t.route(&m.Routes[i], nil))
+	}
+	return lowered
+}
+
+type targetLowering struct {
+	*tables
+	mediaType string
+}
+
+func (l targetLowering) VisitPostgresLookup(m *model.PostgresLookup) revision.LookupTarget {
+	lowered := &revision.PostgresLookup{Client: l.client(m.Client), Table: m.Table}
+	for _, column := range m.Key {
+		lowered.Columns = append(lowered.Columns, column.Column)
+	}
+	return lowered
+}
+
+func (l targetLowering) VisitRedisLookup(m *model.RedisLookup) revision.LookupTarget {
+	return &revision.RedisLookup{Client: l.client(m.Client), Hash: m.Hash}
+}
+
+func (l targetLowering) VisitHTTPLookup(m *model.HTTPLookup) revision.LookupTarget {
+	return &revision.HTTPLookup{Client: l.client(m.Client), MediaType: l.mediaType, Parallel: m.Parallel, Fixed: fixed(m.Method, m.Path)}
+}
+
 // EmptyTables lists the joins and windows whose table begins anew with a change, behind an ingestor that was there before.
 func EmptyTables(before, after *registry.Graph) (keys []model.Key) {
 	existed := func(key model.Key) bool {

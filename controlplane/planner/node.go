@@ -62,6 +62,12 @@ func (l nodeLowering) VisitJoin(m *contract.Join) {
 	l.lowered.Plan, l.lowered.State = l.join(m)
 }
 
+func (l nodeLowering) VisitLookupJoin(m *contract.LookupJoin) {
+	l.within(m.Branch)
+	l.lowered.GateRelays = l.gates(m.Left.Inputs)
+	l.lowered.Plan = l.lookupJoin(m)
+}
+
 func (l nodeLowering) VisitGenerator(m *contract.Generator) {
 	l.within(m.Branch)
 	l.lowered.Plan = l.generator(m)
@@ -119,6 +125,9 @@ func (t *tables) ingestor(m *contract.Ingestor) *revision.Ingestor {
 	lowered := &revision.Ingestor{
 		Quiesce: quiesceMode(m.Model.Quiesce), Codec: t.incoming(m), TimestampColumn: m.Timestamp,
 		Filter: t.filter(m.Filter), GeneralError: errorAction(m.Model.GeneralError),
+	}
+	if at, is := m.Model.Timestamp.(*model.TimestampAt); is {
+		lowered.TimestampMetadata = at.Metadata
 	}
 	lowered.Source = connector.LowerSource(m.Model.Source, connectorLowering{t})
 	lowered.Delivery = sourceDelivery(connector.UseSource(m.Model.Source).Mode)

@@ -99,6 +99,8 @@ func (o ownRelays) VisitProcessor(plan *revision.Processor) revision.Plan {
 		o.narrow(operation.RightTimeout)
 	case *revision.Join:
 		o.narrow(operation.MissingRelay)
+	case *revision.Lookup:
+		o.narrow(operation.MissingRelay)
 	}
 	return plan
 }

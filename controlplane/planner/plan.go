@@ -214,6 +214,7 @@ func (p *plan) nodes() ([]revision.Node, error) {
 		}
 		p.nameAsWritten(key, &node)
 		addResets(&node, entry.Resets)
+		addRewind(&node, entry.Rewind)
 		node.Placement = placement(entry)
 		nodes = append(nodes, node)
 	}

@@ -40,12 +40,17 @@ func (t *tables) body(codec *contract.Codec) uint32 {
 func lowerBody(m *contract.Emitter, sink *revision.HTTPSink) {
 	sink.MediaType = contract.MediaType(m.Codec)
 	request := m.Model.Sink.(*model.HTTPSink)
-	_, method := request.Method.(*model.StringLiteral)
-	_, path := request.Path.(*model.StringLiteral)
-	sink.Fixed = method && path
+	sink.Fixed = fixed(request.Method, request.Path)
 	if batch := m.Model.Batch; batch != nil {
 		sink.MaxMessages, sink.MaxBytes = batch.MaxMessages, batch.MaxSize.Bytes
 	}
+}
+
+// fixed reports whether all rows make requests with the same method and path.
+func fixed(method, path model.Expression) bool {
+	_, sameMethod := method.(*model.StringLiteral)
+	_, samePath := path.(*model.StringLiteral)
+	return sameMethod && samePath
 }
 
 // signaling lowers a signaling protocol; nil for the empty name.

@@ -65,6 +65,7 @@ func (binder) VisitDeduplicator(*model.Deduplicator) []binding       { return ni
 func (binder) VisitReorderer(*model.Reorderer) []binding             { return nil }
 func (binder) VisitWindowProcessor(*model.WindowProcessor) []binding { return nil }
 func (binder) VisitJoin(*model.Join) []binding                       { return nil }
+func (binder) VisitLookupJoin(*model.LookupJoin) []binding           { return nil }
 func (binder) VisitCorrelator(*model.Correlator) []binding           { return nil }
 func (binder) VisitEmitter(*model.Emitter) []binding                 { return nil }
 func (binder) VisitPlacement(*model.Placement) []binding             { return nil }

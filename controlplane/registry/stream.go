@@ -36,10 +36,21 @@ func (g *Graph) Upstream(keys ...model.Key) []model.Key {
 	return g.follow(keys, func(r Relation) (near, far model.Key) { return r.To, r.From })
 }
 
-// FeedsJoin reports whether the rows of a step reach a join.
+// Downstream lists the steps and relays that the rows of a step reach, nearest first.
+func (g *Graph) Downstream(key model.Key) []model.Key {
+	return g.follow([]model.Key{key}, func(r Relation) (near, far model.Key) { return r.From, r.To })
+}
+
+// FeedsJoin reports whether the rows of a step reach a join of two sides.
 func (g *Graph) FeedsJoin(key model.Key) bool {
-	downstream := g.follow([]model.Key{key}, func(r Relation) (near, far model.Key) { return r.From, r.To })
-	return slices.ContainsFunc(downstream, func(key model.Key) bool { return key.Kind == model.KindJoin })
+	return slices.ContainsFunc(g.Downstream(key), g.JoinsSides)
+}
+
+// JoinsSides reports whether a step is a join that waits for its sides. One that asks another system is none.
+func (g *Graph) JoinsSides(key model.Key) bool {
+	found, _ := g.Find(key)
+	_, is := found.(*model.Join)
+	return is
 }
 
 func (g *Graph) follow(start []model.Key, ends func(Relation) (near, far model.Key)) []model.Key {

@@ -128,6 +128,9 @@ func newPlacement(previous *record.DomainSchedule, graph *registry.Graph, lifecy
 				entry.Failovers, entry.Recoveries, entry.Resets = parent.Failovers, parent.Recoveries, parent.Resets
 			case old != nil && !(starts && p.plain(key) && len(members.Eligible) > 0):
 				p.keep(&entry, old)
+				if Saves(m) { // a rewind ends with the offsets that remember it
+					entry.Rewind = old.Rewind
+				}
 			}
 			p.next.Nodes = append(p.next.Nodes, entry)
 		}
@@ -276,6 +279,18 @@ func Moved(previous, next *record.DomainSchedule) []model.Key {
 		}
 	}
 	return moved
+}
+
+// Rewound lists the ingestors of both schedules that have a new rewind.
+func Rewound(previous, next *record.DomainSchedule) (rewound []model.Key) {
+	for i := range next.Nodes {
+		if entry := &next.Nodes[i]; entry.Rewind != nil {
+			if old := Find(previous, entry.Key); old != nil && !entry.Rewind.Equal(old.Rewind) {
+				rewound = append(rewound, entry.Key)
+			}
+		}
+	}
+	return rewound
 }
 
 // FailedOver reports whether a node that has moved between two schedules has lost its owner. Nothing is left to drain there.

@@ -14,11 +14,16 @@ func Saves(m model.Model) bool {
 	case *model.Relay:
 		return m.Materialized
 	case *model.Ingestor:
-		if poll, is := m.Source.(*model.HTTPSource); is {
-			return poll.Cursor != nil
+		switch source := m.Source.(type) {
+		case *model.HTTPSource:
+			return source.Cursor != nil
+		case *model.KafkaSource:
+			return source.ConsumerGroup == nil
+		case *model.PostgresSource:
+			return true
 		}
-		kafka, is := m.Source.(*model.KafkaSource)
-		return is && kafka.ConsumerGroup == nil
+	case *model.LookupJoin:
+		return false
 	}
 	return m.ModelKind().IsStateful()
 }

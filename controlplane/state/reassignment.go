@@ -39,9 +39,9 @@ func (w *work) reassign(c *record.Reassignment) (Answer, error) {
 		for i := range nodes {
 			switch change, differs := changed[nodes[i].Key]; {
 			case differs && change[0].Primary == nodes[i].Primary:
-				resets := nodes[i].Resets // the step may add one
+				resets, rewind := nodes[i].Resets, nodes[i].Rewind // the step may add one
 				nodes[i] = *change[1].Clone()
-				nodes[i].Resets = resets
+				nodes[i].Resets, nodes[i].Rewind = resets, rewind
 			case differs && w.Replicates():
 				// The step moves it. A count that went back would let the lost owner take itself for the present one.
 				nodes[i].Failovers, nodes[i].Recoveries = max(nodes[i].Failovers, change[1].Failovers), max(nodes[i].Recoveries, change[1].Recoveries)

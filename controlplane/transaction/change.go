@@ -31,5 +31,5 @@ func Change(d *state.Domain, effect record.Effect) (*quiesce.Result, error) {
 		return nil, err
 	}
 	after := &record.DomainSchedule{Nodes: c.Nodes}
-	return quiesce.Classify(base, candidate, d.Running(), scheduler.Moved(d.Schedule, after)...), nil
+	return quiesce.Classify(base, candidate, d.Running(), append(scheduler.Moved(d.Schedule, after), scheduler.Rewound(d.Schedule, after)...)...), nil
 }

@@ -74,6 +74,8 @@ type Step struct {
 	owners *record.DomainSchedule
 	// emptied are the relays whose rows a START ends.
 	emptied []model.Key
+	// recounted are the steps that count or write the rows of a rewound ingestor again.
+	recounted []model.Key
 }
 
 // Complete adds to the result of the last statement of a step what its change pauses.

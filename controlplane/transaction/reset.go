@@ -18,9 +18,12 @@ import (
 const (
 	// keptResets bounds the resets in the schedule of one processor.
 	keptResets = 256
-	// positionBits is the room in the number of a reset for its place in a transaction. The rest is a revision.
+	// positionBits is the room in the number of a reset or a rewind for its place in a transaction. The rest is a revision.
 	positionBits = 20
 )
+
+// number is higher than that of every earlier statement in the domain.
+func (s effectStep) number() uint64 { return s.plan.Base<<positionBits + uint64(s.at) }
 
 // VisitResetState plans RESET WASM PROCESSOR STATE. The effect adds the reset to the schedule, where the owner of the
 // step finds it. Before that the processor alone pauses, to try fresh guests. Its task is the fence, so no gate closes.
@@ -38,7 +41,7 @@ func (s effectStep) VisitResetState(m *statement.ResetState) error {
 	if err != nil {
 		return err
 	}
-	reset := record.Reset{Number: s.plan.Base<<positionBits + uint64(s.at), StartVersion: s.domain.StartVersion}
+	reset := record.Reset{Number: s.number(), StartVersion: s.domain.StartVersion}
 	scope, when := "the state", ""
 	switch {
 	case named != nil:

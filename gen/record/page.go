@@ -1,6 +1,8 @@
 package record
 
 import (
+	"slices"
+
 	"nervix/gen/emit"
 	"nervix/gen/spec"
 )
@@ -25,11 +27,13 @@ func modelPage(p *pkg) []byte {
 	enumTable(page, p.enumNamed("Level"))
 	page.Heading(2, "Kinds")
 	for _, value := range p.enumNamed("Kind").Values {
-		for _, def := range p.models().variants {
-			if def.Kind == value.Name {
-				page.Heading(3, text(value))
-				structTable(page, def)
+		heading := text(value)
+		for i, def := range slices.DeleteFunc(slices.Clone(p.models().variants), func(def *structDef) bool { return def.Kind != value.Name }) {
+			if i > 0 {
+				heading = text(value) + ": " + def.Name
 			}
+			page.Heading(3, heading)
+			structTable(page, def)
 		}
 	}
 	page.Heading(2, "Records")

@@ -76,13 +76,27 @@ func (u *unionDef) emitOfKind(file *jen.File, p *pkg) {
 	file.Func().Id(u.Name+"Of").Params(jen.Id("kind").Qual(p.importPath(), "Kind")).Op("*").Qual(rapidPath, "Generator").Types(form.Clone()).Block(
 		jen.Return(jen.Qual(rapidPath, "Custom").Call(jen.Func().Params(jen.Id("t").Op("*").Qual(rapidPath, "T")).Add(form.Clone()).BlockFunc(func(group *jen.Group) {
 			group.Switch(jen.Id("kind")).BlockFunc(func(group *jen.Group) {
-				for _, variant := range u.variants {
-					group.Case(jen.Qual(p.importPath(), p.enumNamed("Kind").constant(valueSpec{Name: variant.Kind}))).Block(
-						jen.Return(jen.Id("Draw"+variant.Name).Call(jen.Id("t"), jen.Qual(canonicalTestPath, "Depth").Op("-").Lit(1))))
+				for i, variant := range u.variants {
+					alike := func(other *structDef) bool { return other.Kind == variant.Kind }
+					if slices.ContainsFunc(u.variants[:i], alike) {
+						continue
+					}
+					group.Case(jen.Qual(p.importPath(), p.enumNamed("Kind").constant(valueSpec{Name: variant.Kind}))).BlockFunc(func(group *jen.Group) {
+						for _, other := range u.variants[i+1:] {
+							if alike(other) {
+								group.If(jen.Qual(rapidPath, "Bool").Call().Dot("Draw").Call(jen.Id("t"), jen.Lit(other.Name))).Block(returnDrawn(other))
+							}
+						}
+						group.Add(returnDrawn(variant))
+					})
 				}
 			})
 			group.Return(jen.Id("Draw"+u.Name).Call(jen.Id("t"), jen.Qual(canonicalTestPath, "Depth")))
 		}))))
+}
+
+func returnDrawn(def *structDef) *jen.Statement {
+	return jen.Return(jen.Id("Draw"+def.Name).Call(jen.Id("t"), jen.Qual(canonicalTestPath, "Depth").Op("-").Lit(1)))
 }
 
 func emitGenerator(file *jen.File, name string, form *jen.Statement) {

@@ -29,6 +29,10 @@ var Instances = Bound{"INSTANCES", "1024", 1024}
 // state.
 var Partitions = Bound{"PARTITIONS", "1024", 1024}
 
+// Requests bounds PARALLEL MAX of a lookup. Each request in flight has its own goroutine and its
+// own connection.
+var Requests = Bound{"PARALLEL MAX of a lookup", "1024", 1024}
+
 // Elements bounds the number of elements. An ARRAY with all its dimensions multiplied, or an axis
 // of a tensor. A null ARRAY takes as much memory as any other.
 var Elements = Bound{"the number of elements", "2097152", 2097152}
@@ -482,6 +486,8 @@ func modelSource(v model.Source, path string, visit func(Number)) {
 		modelJetStreamSource(v, path, visit)
 	case *model.RedisStreamSource:
 		modelRedisStreamSource(v, path, visit)
+	case *model.PostgresSource:
+		modelPostgresSource(v, path, visit)
 	}
 }
 
@@ -711,6 +717,8 @@ func VisitModel(v model.Model, path string, visit func(Number)) {
 		modelEmitter(v, path, visit)
 	case *model.Join:
 		modelJoin(v, path, visit)
+	case *model.LookupJoin:
+		modelLookupJoin(v, path, visit)
 	}
 }
 
@@ -787,6 +795,11 @@ func modelJetStreamSource(v *model.JetStreamSource, path string, visit func(Numb
 // modelRedisStreamSource visits the numbers in field order; their paths begin with path.
 func modelRedisStreamSource(v *model.RedisStreamSource, path string, visit func(Number)) {
 	visit(number(Instances, path+"instances", v, &v.Instances))
+	modelSourceMode(v.Mode, path+"mode.", visit)
+}
+
+// modelPostgresSource visits the numbers in field order; their paths begin with path.
+func modelPostgresSource(v *model.PostgresSource, path string, visit func(Number)) {
 	modelSourceMode(v.Mode, path+"mode.", visit)
 }
 
@@ -1368,6 +1381,18 @@ func modelJoin(v *model.Join, path string, visit func(Number)) {
 	}
 }
 
+// modelLookupJoin visits the numbers in field order; their paths begin with path.
+func modelLookupJoin(v *model.LookupJoin, path string, visit func(Number)) {
+	modelJoinSide(&v.Left, path+"left.", visit)
+	modelLookupTarget(v.Target, path+"target.", visit)
+	if v.Cache != nil {
+		modelDuration(v.Cache, path+"cache.", visit)
+	}
+	for i := range v.Routes {
+		modelRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
 // modelEndpointAck visits the numbers in field order; their paths begin with path.
 func modelEndpointAck(v *model.EndpointAck, path string, visit func(Number)) {
 	visit(number(Count, path+"max", v, &v.Max))
@@ -1581,6 +1606,18 @@ func modelJoinMatch(v model.JoinMatch, path string, visit func(Number)) {
 	}
 }
 
+// modelLookupTarget visits the numbers in field order; their paths begin with path.
+func modelLookupTarget(v model.LookupTarget, path string, visit func(Number)) {
+	switch v := v.(type) {
+	case *model.PostgresLookup:
+		modelPostgresLookup(v, path, visit)
+	case *model.RedisLookup:
+		modelRedisLookup(v, path, visit)
+	case *model.HTTPLookup:
+		modelHTTPLookup(v, path, visit)
+	}
+}
+
 // modelAckParallel visits the numbers in field order; their paths begin with path.
 func modelAckParallel(v *model.AckParallel, path string, visit func(Number)) {
 	visit(number(Count, path+"max", v, &v.Max))
@@ -1630,6 +1667,28 @@ func modelMatchWithin(v *model.MatchWithin, path string, visit func(Number)) {
 		modelDuration(v.After, path+"after.", visit)
 	}
 	modelJoinTiming(&v.Timing, path+"timing.", visit)
+}
+
+// modelPostgresLookup visits the numbers in field order; their paths begin with path.
+func modelPostgresLookup(v *model.PostgresLookup, path string, visit func(Number)) {
+	for i := range v.Key {
+		modelColumnValue(&v.Key[i], path+"key["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// modelRedisLookup visits the numbers in field order; their paths begin with path.
+func modelRedisLookup(v *model.RedisLookup, path string, visit func(Number)) {
+	modelExpression(v.Key, path+"key.", visit)
+}
+
+// modelHTTPLookup visits the numbers in field order; their paths begin with path.
+func modelHTTPLookup(v *model.HTTPLookup, path string, visit func(Number)) {
+	modelExpression(v.Method, path+"method.", visit)
+	modelExpression(v.Path, path+"path.", visit)
+	if v.Body != nil {
+		modelExpression(v.Body, path+"body.", visit)
+	}
+	visit(number(Requests, path+"parallel", v, &v.Parallel))
 }
 
 // modelRankingKey visits the numbers in field order; their paths begin with path.

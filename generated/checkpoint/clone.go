@@ -14,6 +14,31 @@ func (v *Offsets) Clone() *Offsets {
 	for i := range c.Others {
 		c.Others[i] = *v.Others[i].Clone()
 	}
+	c.Capture = v.Capture.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Capture) Clone() *Capture {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Tables = append(v.Tables[:0:0], v.Tables...)
+	for i := range c.Tables {
+		c.Tables[i] = *v.Tables[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *CapturedTable) Clone() *CapturedTable {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.After = append(v.After[:0:0], v.After...)
+	c.Last = append(v.Last[:0:0], v.Last...)
 	return &c
 }
 

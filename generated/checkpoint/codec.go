@@ -14,6 +14,12 @@ func (v *Offsets) WireSize() canonical.Size {
 	if len(v.Others) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 5))
 	}
+	if v.Rewind != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(4, 0))
+	}
+	if v.Capture != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
 	return size
 }
 

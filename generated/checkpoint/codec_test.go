@@ -20,6 +20,12 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*checkpoint.Offsets).Equal,
 		})
 	})
+	t.Run("Capture", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.Capture(), canonical.SizeOf(7, 2), checkpoint.CaptureToWire, checkpoint.CaptureFromWire, (*checkpoint.Capture).Equal, (*checkpoint.Capture).Clone))
+	})
+	t.Run("CapturedTable", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.CapturedTable(), canonical.SizeOf(2, 3), checkpoint.CapturedTableToWire, checkpoint.CapturedTableFromWire, (*checkpoint.CapturedTable).Equal, (*checkpoint.CapturedTable).Clone))
+	})
 	t.Run("Sessions", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*checkpoint.Sessions]{
 			Clone:  (*checkpoint.Sessions).Clone,

@@ -19,7 +19,38 @@ func (a *Offsets) Equal(b *Offsets) bool {
 		a.Consumers == b.Consumers &&
 		equalCheckpointPartitionOffsetLists(a.Partitions, b.Partitions) &&
 		a.Cursor == b.Cursor &&
-		equalCheckpointOffsetsLists(a.Others, b.Others)
+		equalCheckpointOffsetsLists(a.Others, b.Others) &&
+		a.Rewind == b.Rewind &&
+		a.Capture.Equal(b.Capture)
+}
+
+// Equal compares all fields deeply.
+func (a *Capture) Equal(b *Capture) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.System == b.System &&
+		a.Timeline == b.Timeline &&
+		a.Publication == b.Publication &&
+		a.Position == b.Position &&
+		a.Changes == b.Changes &&
+		a.First == b.First &&
+		a.Next == b.Next &&
+		a.Asked == b.Asked &&
+		equalCheckpointCapturedTableLists(a.Tables, b.Tables)
+}
+
+// Equal compares all fields deeply.
+func (a *CapturedTable) Equal(b *CapturedTable) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.OID == b.OID &&
+		a.Member == b.Member &&
+		a.Done == b.Done &&
+		a.Key == b.Key &&
+		equalTextLists(a.After, b.After) &&
+		equalTextLists(a.Last, b.Last)
 }
 
 // Equal compares all fields deeply.
@@ -154,7 +185,7 @@ func equalCheckpointOffsetsLists(a, b []Offsets) bool {
 }
 
 //go:noinline
-func equalCheckpointSessionLists(a, b []Session) bool {
+func equalCheckpointCapturedTableLists(a, b []CapturedTable) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
 		same = a[i].Equal(&b[i])
@@ -167,6 +198,15 @@ func equalTextLists(a, b []string) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
 		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalCheckpointSessionLists(a, b []Session) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
 	}
 	return same
 }

@@ -21,6 +21,49 @@ type Offsets struct {
 	Cursor string
 	// Others: Those of the further topics of the source.
 	Others []Offsets
+	// Rewind: Number of the last REWIND INGESTOR that they have had; 0 for none.
+	Rewind uint64
+	// Capture: The position in the changes of a database. Its Topic names the slot.
+	Capture *Capture
+}
+
+// Capture: How far the changes of a PostgreSQL database are settled.
+type Capture struct {
+	// System: The system identifier of the server.
+	System uint64
+	// Timeline: That of the server.
+	Timeline uint32
+	// Publication: The one whose changes were counted.
+	Publication string
+	// Position: Every transaction that commits before this place in the WAL is settled.
+	Position uint64
+	// Changes: The settled changes of the transaction that commits at Position.
+	Changes uint64
+	// First: The offset at which the count began. It names the log.
+	First int64
+	// Next: The offset of the next record.
+	Next int64
+	// Asked: The end of the WAL when the snapshot or the REWIND was asked for. Earlier changes that
+	// cannot be read are skipped.
+	Asked uint64
+	// Tables: Those of the publication; none without a snapshot.
+	Tables []CapturedTable
+}
+
+// CapturedTable: The snapshot of one table.
+type CapturedTable struct {
+	// OID: That of the table.
+	OID uint32
+	// Member: The OID of its entry in the publication; 0 without one of its own.
+	Member uint32
+	// Done: All its rows are settled.
+	Done bool
+	// Key: The columns and types that After and Last belong to.
+	Key string
+	// After: The key of the last settled row; empty before the first.
+	After []string
+	// Last: The highest key when the snapshot began; empty before that.
+	Last []string
 }
 
 // Sessions: What the sources of a domain on one node have left at brokers, which cannot be asked

@@ -22,6 +22,11 @@ func OffsetsToWire(e *canonical.Encoder, v *Offsets) {
 			OffsetsToWire(e, &v.Others[i])
 		}
 	}
+	e.Uint64(24, v.Rewind)
+	if v.Capture != nil && e.Enter("capture", 5, canonical.SizeOf(7, 2)) {
+		CaptureToWire(e, v.Capture)
+		e.Leave()
+	}
 }
 
 // OffsetsFromWire reads the wire form of the record.
@@ -44,6 +49,67 @@ func OffsetsFromWire(d *canonical.Decoder, v *Offsets) {
 			OffsetsFromWire(d, &v.Others[i])
 		}
 	}
+	v.Rewind = d.Uint64(24)
+	if d.Has(5) && d.Enter("capture", 5) {
+		v.Capture = new(Capture)
+		CaptureFromWire(d, v.Capture)
+		d.Leave()
+	}
+}
+
+// CaptureToWire fills the wire form of the record.
+func CaptureToWire(e *canonical.Encoder, v *Capture) {
+	e.Uint64(0, v.System)
+	e.Uint32(8, v.Timeline)
+	e.Text("publication", 0, v.Publication)
+	e.Uint64(16, v.Position)
+	e.Uint64(24, v.Changes)
+	e.Int64(32, v.First)
+	e.Int64(40, v.Next)
+	e.Uint64(48, v.Asked)
+	if e.List("tables", 1, len(v.Tables), canonical.SizeOf(2, 3)) {
+		for i := 0; e.Element(i); i++ {
+			CapturedTableToWire(e, &v.Tables[i])
+		}
+	}
+}
+
+// CaptureFromWire reads the wire form of the record.
+func CaptureFromWire(d *canonical.Decoder, v *Capture) {
+	v.System = d.Uint64(0)
+	v.Timeline = d.Uint32(8)
+	v.Publication = d.Text("publication", 0)
+	v.Position = d.Uint64(16)
+	v.Changes = d.Uint64(24)
+	v.First = d.Int64(32)
+	v.Next = d.Int64(40)
+	v.Asked = d.Uint64(48)
+	if n := d.List("tables", 1); n > 0 {
+		v.Tables = make([]CapturedTable, n)
+		for i := 0; d.Element(i); i++ {
+			CapturedTableFromWire(d, &v.Tables[i])
+		}
+	}
+}
+
+// CapturedTableToWire fills the wire form of the record.
+func CapturedTableToWire(e *canonical.Encoder, v *CapturedTable) {
+	e.Uint32(0, v.OID)
+	e.Uint32(4, v.Member)
+	e.Bool(64, v.Done)
+	e.Text("key", 0, v.Key)
+	e.TextList("after", 1, v.After)
+	e.TextList("last", 2, v.Last)
+}
+
+// CapturedTableFromWire reads the wire form of the record.
+func CapturedTableFromWire(d *canonical.Decoder, v *CapturedTable) {
+	v.OID = d.Uint32(0)
+	v.Member = d.Uint32(4)
+	v.Done = d.Bool(64)
+	v.Key = d.Text("key", 0)
+	v.After = d.TextList("after", 1)
+	v.Last = d.TextList("last", 2)
 }
 
 // SessionsToWire fills the wire form of the record.

@@ -560,9 +560,18 @@ var (
 			model.ScopeInput: Input,
 		},
 	}
+	// LookupKey: KEY, HASH, METHOD, PATH and BODY of a join that asks another system.
+	LookupKey = &Clause{
+		Context: function.ContextLookupKey,
+		Text:    "the key of a lookup",
+		readings: map[model.Scope]Reading{
+			model.ScopeBare:  Input,
+			model.ScopeInput: Input,
+		},
+	}
 )
 
 // All lists the clauses in the order of the reference page.
 func All() []*Clause {
-	return []*Clause{IngestorFilter, IngestorSet, IngestorWhere, IngestorBranch, SourcePredicate, Filter, DeduplicateKey, OrderKey, RouteSet, RouteWhere, ReingestorBranch, GeneratorSet, GeneratorWhere, AggregateArgument, WindowSet, WindowWhere, TensorInput, GeneratedSet, GeneratedWhere, LeftPredicate, RightPredicate, Correlation, CorrelatorSet, CorrelatorWhere, EmitterPredicate, EmitterSet, EmitterWhere, HeaderArgument, RequestPart, Values, DirectWhere, GroupKey, Partition, Subscription, ErrorSet, GeneralErrorSet, StateDefault, Invoke, RankingKey, FunctionBody, JoinRight, JoinCondition, JoinDelete, JoinSet, JoinWhere, LatestDelete}
+	return []*Clause{IngestorFilter, IngestorSet, IngestorWhere, IngestorBranch, SourcePredicate, Filter, DeduplicateKey, OrderKey, RouteSet, RouteWhere, ReingestorBranch, GeneratorSet, GeneratorWhere, AggregateArgument, WindowSet, WindowWhere, TensorInput, GeneratedSet, GeneratedWhere, LeftPredicate, RightPredicate, Correlation, CorrelatorSet, CorrelatorWhere, EmitterPredicate, EmitterSet, EmitterWhere, HeaderArgument, RequestPart, Values, DirectWhere, GroupKey, Partition, Subscription, ErrorSet, GeneralErrorSet, StateDefault, Invoke, RankingKey, FunctionBody, JoinRight, JoinCondition, JoinDelete, JoinSet, JoinWhere, LatestDelete, LookupKey}
 }

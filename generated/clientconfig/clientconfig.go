@@ -214,7 +214,7 @@ func (c *Pulsar) Fields() []Field {
 type HTTP struct {
 	RequestGroup
 	TimeoutGroup
-	// Endpoint: Polled URL of a source, origin of a sink.
+	// Endpoint: Polled URL of a source, origin of a sink or a lookup.
 	Endpoint string
 	// Method: Method of a poll. Without it, GET, or POST where there is a body.
 	Method string

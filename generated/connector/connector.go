@@ -177,6 +177,19 @@ var (
 			{Name: "key_base64", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
 		},
 	}
+	postgresSource = Source{
+		Name: "POSTGRES", Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Entities: []statement.Entity{statement.EntityPostgresPublication},
+		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
+		Quiesce:  []Quiesce{QuiesceSuspend},
+		Metadata: []revision.Field{
+			{Name: "table", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
+			{Name: "operation", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
+			{Name: "deleted", Type: datatype.Type{Kind: datatype.KindBool}, Nullable: false},
+			{Name: "offset", Type: datatype.Type{Kind: datatype.KindI64}, Nullable: false},
+			{Name: "timestamp", Type: datatype.Type{Kind: datatype.KindDatetime}, Nullable: false},
+		},
+	}
 	pulsarSource = Source{
 		Name: "PULSAR", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityPulsarTopic},
@@ -368,7 +381,7 @@ var (
 // Sources lists what every source offers, in the order of the spec. The list is new, its entries are
 // shared.
 func Sources() []*Source {
-	return []*Source{&hTTPSource, &prometheusSource, &kafkaSource, &pulsarSource, &rabbitMQSource, &sQSSource, &redisSource, &redisStreamSource, &jetStreamSource, &natsSource, &mQTTSource, &zeroMQSource, &endpointSource, &websocketsSource, &syslogSource, &clientSource}
+	return []*Source{&hTTPSource, &prometheusSource, &kafkaSource, &postgresSource, &pulsarSource, &rabbitMQSource, &sQSSource, &redisSource, &redisStreamSource, &jetStreamSource, &natsSource, &mQTTSource, &zeroMQSource, &endpointSource, &websocketsSource, &syslogSource, &clientSource}
 }
 
 // Sinks lists what every sink offers, in the order of the spec. The list is new, its entries are
@@ -400,6 +413,7 @@ type SourceLowering interface {
 	HTTPSource(*model.HTTPSource) *revision.HTTPSource
 	PrometheusSource(*model.PrometheusSource) *revision.PrometheusSource
 	KafkaSource(*model.KafkaSource) *revision.KafkaSource
+	PostgresSource(*model.PostgresSource) *revision.PostgresSource
 	PulsarSource(*model.PulsarSource) *revision.PulsarSource
 	RabbitMQSource(*model.RabbitMQSource) *revision.RabbitMQSource
 	SQSSource(*model.SQSSource) *revision.SQSSource
@@ -424,6 +438,8 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 		return lowering.PrometheusSource(m)
 	case *model.KafkaSource:
 		return lowering.KafkaSource(m)
+	case *model.PostgresSource:
+		return lowering.PostgresSource(m)
 	case *model.PulsarSource:
 		return lowering.PulsarSource(m)
 	case *model.RabbitMQSource:
@@ -557,6 +573,16 @@ func (sources) VisitKafkaSource(m *model.KafkaSource) *SourceUse {
 		use.Externals = append(use.Externals, External{Path: "consumer_group", Clause: "CONSUMER GROUP", Name: *m.ConsumerGroup})
 	}
 	use.Instances = m.Instances
+	use.Moded, use.Mode = true, m.Mode
+	return use
+}
+
+// VisitPostgresSource describes a source.
+func (sources) VisitPostgresSource(m *model.PostgresSource) *SourceUse {
+	use := &SourceUse{Source: &postgresSource, Durable: true}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypePostgres})
+	use.Externals = append(use.Externals, External{Path: "publication", Clause: "PUBLICATION", Name: m.Publication})
+	use.Externals = append(use.Externals, External{Path: "slot", Clause: "SLOT", Name: m.Slot})
 	use.Moded, use.Mode = true, m.Mode
 	return use
 }

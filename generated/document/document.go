@@ -119,6 +119,8 @@ const (
 	ActionStart Action = "start"
 	// ActionStop: the domain stops.
 	ActionStop Action = "stop"
+	// ActionRewind: an ingestor reads its data again.
+	ActionRewind Action = "rewind"
 )
 
 // Key: names a definition. Two of different kinds may have one name.
@@ -164,7 +166,7 @@ type Part struct {
 	// LatestBy: the key of a window processor with LATEST BY, which retains the newest row of each
 	// key instead.
 	LatestBy List[string] `json:"latest_by,omitempty"`
-	// Match: of a join: LATEST, ASOF or WITHIN.
+	// Match: of a join: LATEST, ASOF, WITHIN or LOOKUP.
 	Match string `json:"match,omitempty"`
 	// Schema: of a relay.
 	Schema string `json:"schema,omitempty"`
@@ -821,6 +823,8 @@ type Impact struct {
 	Refreshed List[Key] `json:"https_listener_refresh"`
 	// Forced: the emitters that are replaced without a drain.
 	Forced List[Key] `json:"forced,omitempty"`
+	// Recounted: the steps that count or write the rows of a rewound ingestor again.
+	Recounted List[Key] `json:"counted_again,omitempty"`
 }
 
 // Fault: a failure of a transaction.

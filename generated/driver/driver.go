@@ -111,6 +111,7 @@ type Set[ForSource, ForSink any] interface {
 	HTTPSource() ForSource
 	PrometheusSource() ForSource
 	KafkaSource() ForSource
+	PostgresSource() ForSource
 	PulsarSource() ForSource
 	RabbitMQSource() ForSource
 	SQSSource() ForSource
@@ -151,6 +152,7 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	source(&hTTPSource, set.HTTPSource())
 	source(&prometheusSource, set.PrometheusSource())
 	source(&kafkaSource, set.KafkaSource())
+	source(&postgresSource, set.PostgresSource())
 	source(&pulsarSource, set.PulsarSource())
 	source(&rabbitMQSource, set.RabbitMQSource())
 	source(&sQSSource, set.SQSSource())
@@ -226,6 +228,17 @@ var kafkaSource = Source{
 // VisitKafkaSource describes a source.
 func (uses) VisitKafkaSource(p *revision.KafkaSource) SourceUse {
 	return SourceUse{Source: &kafkaSource, Client: &p.Client, OwnsOffsets: p.ConsumerGroup == nil}
+}
+
+var postgresSource = Source{
+	Name: "POSTGRES", Headers: false, Caseless: false, Instanced: false, Backlog: false,
+	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
+	Quiesce: []string{"SUSPEND"},
+}
+
+// VisitPostgresSource describes a source.
+func (uses) VisitPostgresSource(p *revision.PostgresSource) SourceUse {
+	return SourceUse{Source: &postgresSource, Client: &p.Client, OwnsOffsets: true}
 }
 
 var pulsarSource = Source{

@@ -1286,7 +1286,7 @@ func (f *UnfitLocation) WithCause(cause error) *UnfitLocation {
 	return f
 }
 
-// UnfitTable reports: an Iceberg table is missing, or could take no row as it is. The rows wait.
+// UnfitTable reports: a table is missing, or its columns do not fit. The rows wait.
 //
 // Code unfit_table, class External.
 type UnfitTable struct {
@@ -1750,7 +1750,7 @@ func (f *Unconfirmed) WithCause(cause error) *Unconfirmed {
 //
 // Code connector_missing, class Unsupported.
 type ConnectorMissing struct {
-	// Side: source or sink.
+	// Side: source, sink or lookup.
 	Side   string
 	System string
 	cause  error
@@ -1974,6 +1974,359 @@ func (f *SchemaRegistryUnavailable) Is(target error) bool {
 
 // WithCause records what led to the failure and gives the failure back.
 func (f *SchemaRegistryUnavailable) WithCause(cause error) *SchemaRegistryUnavailable {
+	f.cause = cause
+	return f
+}
+
+// LookupUnavailable reports: the system of a lookup cannot be asked; the rows wait, and it is
+// asked again with backoff.
+//
+// Code lookup_unavailable, class External.
+type LookupUnavailable struct {
+	Join   string
+	Client string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *LookupUnavailable) Message() string {
+	return "join '" + f.Join + "' gets no answer from client '" + f.Client + "'"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *LookupUnavailable) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives lookup_unavailable.
+func (f *LookupUnavailable) Code() Code {
+	return CodeLookupUnavailable
+}
+
+// Class gives External.
+func (f *LookupUnavailable) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *LookupUnavailable) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *LookupUnavailable) Fields() []Field {
+	return []Field{
+		{"Join", f.Join},
+		{"Client", f.Client},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *LookupUnavailable) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *LookupUnavailable) Is(target error) bool {
+	return target == CodeLookupUnavailable || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *LookupUnavailable) WithCause(cause error) *LookupUnavailable {
+	f.cause = cause
+	return f
+}
+
+// KeyRefused reports: the system of a lookup refuses one key.
+//
+// Code key_refused, class Row.
+type KeyRefused struct {
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *KeyRefused) Message() string {
+	return "the key cannot be looked up: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *KeyRefused) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives key_refused.
+func (f *KeyRefused) Code() Code {
+	return CodeKeyRefused
+}
+
+// Class gives Row.
+func (f *KeyRefused) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *KeyRefused) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *KeyRefused) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *KeyRefused) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *KeyRefused) Is(target error) bool {
+	return target == CodeKeyRefused || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *KeyRefused) WithCause(cause error) *KeyRefused {
+	f.cause = cause
+	return f
+}
+
+// UnfitAnswer reports: a lookup has found several rows, or an answer that is too large or does
+// not decode as one record.
+//
+// Code unfit_answer, class Row.
+type UnfitAnswer struct {
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnfitAnswer) Message() string {
+	return "the answer for the key " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnfitAnswer) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unfit_answer.
+func (f *UnfitAnswer) Code() Code {
+	return CodeUnfitAnswer
+}
+
+// Class gives Row.
+func (f *UnfitAnswer) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *UnfitAnswer) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnfitAnswer) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnfitAnswer) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnfitAnswer) Is(target error) bool {
+	return target == CodeUnfitAnswer || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnfitAnswer) WithCause(cause error) *UnfitAnswer {
+	f.cause = cause
+	return f
+}
+
+// InvalidAnswers reports: a file that stands in for the system of a lookup cannot be read.
+//
+// Code invalid_answers, class Validation.
+type InvalidAnswers struct {
+	Line   uint64
+	Join   string
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *InvalidAnswers) Message() string {
+	return "line " + strconv.FormatUint(f.Line, 10) + " of the answers for join '" + f.Join + "' " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *InvalidAnswers) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives invalid_answers.
+func (f *InvalidAnswers) Code() Code {
+	return CodeInvalidAnswers
+}
+
+// Class gives Validation.
+func (f *InvalidAnswers) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *InvalidAnswers) Hint() string {
+	return "each line is a JSON object with key and answer; a key of several values is a list"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *InvalidAnswers) Fields() []Field {
+	return []Field{
+		{"Line", strconv.FormatUint(f.Line, 10)},
+		{"Join", f.Join},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *InvalidAnswers) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *InvalidAnswers) Is(target error) bool {
+	return target == CodeInvalidAnswers || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *InvalidAnswers) WithCause(cause error) *InvalidAnswers {
+	f.cause = cause
+	return f
+}
+
+// CaptureUnprepared reports: a precondition of change capture is missing. The source tries again
+// with backoff.
+//
+// Code capture_unprepared, class External.
+type CaptureUnprepared struct {
+	Reason string
+	// Remedy: the SQL or the setting that mends it.
+	Remedy string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *CaptureUnprepared) Message() string {
+	return "the database is not ready for change capture: " + f.Reason + "; " + f.Remedy
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *CaptureUnprepared) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives capture_unprepared.
+func (f *CaptureUnprepared) Code() Code {
+	return CodeCaptureUnprepared
+}
+
+// Class gives External.
+func (f *CaptureUnprepared) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *CaptureUnprepared) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *CaptureUnprepared) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+		{"Remedy", f.Remedy},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *CaptureUnprepared) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *CaptureUnprepared) Is(target error) bool {
+	return target == CodeCaptureUnprepared || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *CaptureUnprepared) WithCause(cause error) *CaptureUnprepared {
+	f.cause = cause
+	return f
+}
+
+// CaptureInterrupted reports: changes are missing that PostgreSQL would skip silently. The source
+// waits.
+//
+// Code capture_interrupted, class External.
+type CaptureInterrupted struct {
+	Slot     string
+	Reason   string
+	Ingestor string
+	cause    error
+}
+
+// Message gives the text of the failure itself.
+func (f *CaptureInterrupted) Message() string {
+	return "slot '" + f.Slot + "' cannot go on where the ingestor stands: " + f.Reason + "; REWIND INGESTOR " + f.Ingestor + " goes on behind the gap"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *CaptureInterrupted) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives capture_interrupted.
+func (f *CaptureInterrupted) Code() Code {
+	return CodeCaptureInterrupted
+}
+
+// Class gives External.
+func (f *CaptureInterrupted) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *CaptureInterrupted) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *CaptureInterrupted) Fields() []Field {
+	return []Field{
+		{"Slot", f.Slot},
+		{"Reason", f.Reason},
+		{"Ingestor", f.Ingestor},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *CaptureInterrupted) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *CaptureInterrupted) Is(target error) bool {
+	return target == CodeCaptureInterrupted || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *CaptureInterrupted) WithCause(cause error) *CaptureInterrupted {
 	f.cause = cause
 	return f
 }

@@ -2356,6 +2356,81 @@ func (f *InvalidJoin) Locate(place Place) {
 	f.Place = place
 }
 
+// InvalidRewind reports: the source cannot read its data again, or not from an instant.
+//
+// Code invalid_rewind, class Validation.
+type InvalidRewind struct {
+	Ingestor string
+	Reason   string
+	Advice   string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *InvalidRewind) Message() string {
+	return "ingestor '" + f.Ingestor + "' cannot be rewound: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *InvalidRewind) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives invalid_rewind.
+func (f *InvalidRewind) Code() Code {
+	return CodeInvalidRewind
+}
+
+// Class gives Validation.
+func (f *InvalidRewind) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *InvalidRewind) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *InvalidRewind) Fields() []Field {
+	return []Field{
+		{"Ingestor", f.Ingestor},
+		{"Reason", f.Reason},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *InvalidRewind) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *InvalidRewind) Is(target error) bool {
+	return target == CodeInvalidRewind || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *InvalidRewind) WithCause(cause error) *InvalidRewind {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *InvalidRewind) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *InvalidRewind) Locate(place Place) {
+	f.Place = place
+}
+
 // UnboundedAggregate reports: a window with EMIT EACH calls an aggregate that cannot be kept up
 // to date without its rows.
 //

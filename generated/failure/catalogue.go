@@ -149,6 +149,12 @@ const (
 	CodeUnknownSchemaID           Code = "unknown_schema_id"
 	CodeUnfitSchema               Code = "unfit_schema"
 	CodeSchemaRegistryUnavailable Code = "schema_registry_unavailable"
+	CodeLookupUnavailable         Code = "lookup_unavailable"
+	CodeKeyRefused                Code = "key_refused"
+	CodeUnfitAnswer               Code = "unfit_answer"
+	CodeInvalidAnswers            Code = "invalid_answers"
+	CodeCaptureUnprepared         Code = "capture_unprepared"
+	CodeCaptureInterrupted        Code = "capture_interrupted"
 
 	// Area consensus.
 	CodeNotConsensusLeader     Code = "not_consensus_leader"
@@ -523,6 +529,7 @@ const (
 	CodeUngroupedField             Code = "ungrouped_field"
 	CodeMisplacedGroups            Code = "misplaced_groups"
 	CodeInvalidJoin                Code = "invalid_join"
+	CodeInvalidRewind              Code = "invalid_rewind"
 	CodeUnboundedAggregate         Code = "unbounded_aggregate"
 	CodeNestedAggregate            Code = "nested_aggregate"
 	CodeUninitializedRead          Code = "uninitialized_read"
@@ -1886,7 +1893,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassExternal,
 			Code:    CodeUnfitTable,
-			Meaning: "An Iceberg table is missing, or could take no row as it is. The rows wait.",
+			Meaning: "A table is missing, or its columns do not fit. The rows wait.",
 			Message: "table '{Table}' {Reason}",
 			Name:    "UnfitTable",
 			New: func() Failure {
@@ -2012,6 +2019,73 @@ func All() []Description {
 			Name:    "SchemaRegistryUnavailable",
 			New: func() Failure {
 				return &SchemaRegistryUnavailable{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeLookupUnavailable,
+			Meaning: "The system of a lookup cannot be asked; the rows wait, and it is asked again with backoff.",
+			Message: "join '{Join}' gets no answer from client '{Client}'",
+			Name:    "LookupUnavailable",
+			New: func() Failure {
+				return &LookupUnavailable{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassRow,
+			Code:    CodeKeyRefused,
+			Meaning: "The system of a lookup refuses one key.",
+			Message: "the key cannot be looked up: {Reason}",
+			Name:    "KeyRefused",
+			New: func() Failure {
+				return &KeyRefused{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassRow,
+			Code:    CodeUnfitAnswer,
+			Meaning: "A lookup has found several rows, or an answer that is too large or does not decode as one record.",
+			Message: "the answer for the key {Reason}",
+			Name:    "UnfitAnswer",
+			New: func() Failure {
+				return &UnfitAnswer{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassValidation,
+			Code:    CodeInvalidAnswers,
+			Hint:    "each line is a JSON object with key and answer; a key of several values is a list",
+			Meaning: "A file that stands in for the system of a lookup cannot be read.",
+			Message: "line {Line} of the answers for join '{Join}' {Reason}",
+			Name:    "InvalidAnswers",
+			New: func() Failure {
+				return &InvalidAnswers{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeCaptureUnprepared,
+			Meaning: "A precondition of change capture is missing. The source tries again with backoff.",
+			Message: "the database is not ready for change capture: {Reason}; {Remedy}",
+			Name:    "CaptureUnprepared",
+			New: func() Failure {
+				return &CaptureUnprepared{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeCaptureInterrupted,
+			Meaning: "Changes are missing that PostgreSQL would skip silently. The source waits.",
+			Message: "slot '{Slot}' cannot go on where the ingestor stands: {Reason}; REWIND INGESTOR {Ingestor} goes on behind the gap",
+			Name:    "CaptureInterrupted",
+			New: func() Failure {
+				return &CaptureInterrupted{}
 			},
 		},
 		{
@@ -5862,6 +5936,18 @@ func All() []Description {
 			Name:    "InvalidJoin",
 			New: func() Failure {
 				return &InvalidJoin{}
+			},
+		},
+		{
+			Area:    "validation",
+			Class:   ClassValidation,
+			Code:    CodeInvalidRewind,
+			Hint:    "{Advice}",
+			Meaning: "The source cannot read its data again, or not from an instant.",
+			Message: "ingestor '{Ingestor}' cannot be rewound: {Reason}",
+			Name:    "InvalidRewind",
+			New: func() Failure {
+				return &InvalidRewind{}
 			},
 		},
 		{

@@ -645,6 +645,16 @@ func (v *JoinReading) Clone() *JoinReading {
 		c.RightTime = &copied
 	}
 	c.WaitsFor = append(v.WaitsFor[:0:0], v.WaitsFor...)
+	c.Lookup = v.Lookup.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *LookupReading) Clone() *LookupReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 

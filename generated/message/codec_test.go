@@ -411,7 +411,10 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.NodeReading(), canonical.SizeOf(7, 4), message.NodeReadingToWire, message.NodeReadingFromWire, (*message.NodeReading).Equal, (*message.NodeReading).Clone))
 	})
 	t.Run("JoinReading", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.JoinReading(), canonical.SizeOf(10, 1), message.JoinReadingToWire, message.JoinReadingFromWire, (*message.JoinReading).Equal, (*message.JoinReading).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.JoinReading(), canonical.SizeOf(10, 2), message.JoinReadingToWire, message.JoinReadingFromWire, (*message.JoinReading).Equal, (*message.JoinReading).Clone))
+	})
+	t.Run("LookupReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.LookupReading(), canonical.SizeOf(4, 0), message.LookupReadingToWire, message.LookupReadingFromWire, (*message.LookupReading).Equal, (*message.LookupReading).Clone))
 	})
 	t.Run("Wait", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Wait(), canonical.SizeOf(1, 5), message.WaitToWire, message.WaitFromWire, (*message.Wait).Equal, (*message.Wait).Clone))

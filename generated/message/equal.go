@@ -646,7 +646,19 @@ func (a *JoinReading) Equal(b *JoinReading) bool {
 		a.Limit == b.Limit &&
 		(a.LeftTime == nil) == (b.LeftTime == nil) && (a.LeftTime == nil || *a.LeftTime == *b.LeftTime) &&
 		(a.RightTime == nil) == (b.RightTime == nil) && (a.RightTime == nil || *a.RightTime == *b.RightTime) &&
-		equalTextLists(a.WaitsFor, b.WaitsFor)
+		equalTextLists(a.WaitsFor, b.WaitsFor) &&
+		a.Lookup.Equal(b.Lookup)
+}
+
+// Equal compares all fields deeply.
+func (a *LookupReading) Equal(b *LookupReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Asked == b.Asked &&
+		a.Hits == b.Hits &&
+		a.CacheKeys == b.CacheKeys &&
+		a.CacheBytes == b.CacheBytes
 }
 
 // Equal compares all fields deeply.

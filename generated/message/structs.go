@@ -680,6 +680,20 @@ type JoinReading struct {
 	RightTime *int64
 	// WaitsFor: The ingestors that the stored left rows wait for.
 	WaitsFor []string
+	// Lookup: Of a join that asks another system.
+	Lookup *LookupReading
+}
+
+// LookupReading: What a join has asked another system, and what it keeps of the answers.
+type LookupReading struct {
+	// Asked: Keys that got an answer.
+	Asked uint64
+	// Hits: Keys that were found in the cache.
+	Hits uint64
+	// CacheKeys: Keys in the cache.
+	CacheKeys uint64
+	// CacheBytes: Its bytes.
+	CacheBytes uint64
 }
 
 // Wait: A batch that waits for its admission on another node, or for room on this one.

@@ -1168,7 +1168,7 @@ func NodeReadingToWire(e *canonical.Encoder, v *NodeReading) {
 	}
 	e.Uint64(40, v.Late)
 	e.Uint64(48, v.Skipped)
-	if v.Join != nil && e.Enter("join", 3, canonical.SizeOf(10, 1)) {
+	if v.Join != nil && e.Enter("join", 3, canonical.SizeOf(10, 2)) {
 		JoinReadingToWire(e, v.Join)
 		e.Leave()
 	}
@@ -1221,6 +1221,10 @@ func JoinReadingToWire(e *canonical.Encoder, v *JoinReading) {
 		e.Int64(72, *v.RightTime)
 	}
 	e.TextList("waits_for", 0, v.WaitsFor)
+	if v.Lookup != nil && e.Enter("lookup", 1, canonical.SizeOf(4, 0)) {
+		LookupReadingToWire(e, v.Lookup)
+		e.Leave()
+	}
 }
 
 // JoinReadingFromWire reads the wire form of the record.
@@ -1239,6 +1243,27 @@ func JoinReadingFromWire(d *canonical.Decoder, v *JoinReading) {
 		v.RightTime = new(d.Int64(72))
 	}
 	v.WaitsFor = d.TextList("waits_for", 0)
+	if d.Has(1) && d.Enter("lookup", 1) {
+		v.Lookup = new(LookupReading)
+		LookupReadingFromWire(d, v.Lookup)
+		d.Leave()
+	}
+}
+
+// LookupReadingToWire fills the wire form of the record.
+func LookupReadingToWire(e *canonical.Encoder, v *LookupReading) {
+	e.Uint64(0, v.Asked)
+	e.Uint64(8, v.Hits)
+	e.Uint64(16, v.CacheKeys)
+	e.Uint64(24, v.CacheBytes)
+}
+
+// LookupReadingFromWire reads the wire form of the record.
+func LookupReadingFromWire(d *canonical.Decoder, v *LookupReading) {
+	v.Asked = d.Uint64(0)
+	v.Hits = d.Uint64(8)
+	v.CacheKeys = d.Uint64(16)
+	v.CacheBytes = d.Uint64(24)
 }
 
 // WaitToWire fills the wire form of the record.

@@ -157,7 +157,7 @@ type Families struct {
 	IngestErrorsTotal IngestErrorCounter
 	// IngestorHeld: 1 while a pause keeps records out of the ingestor.
 	IngestorHeld HoldGauge
-	// ConnectionReady: 1 while an ingestor or emitter is connected to its external system.
+	// ConnectionReady: 1 while an ingestor, emitter or lookup is connected to its external system.
 	ConnectionReady TargetGauge
 	// ConnectionFailuresTotal: times a connection to an external system was found unusable, retries
 	// included.
@@ -187,6 +187,12 @@ type Families struct {
 	JoinBufferBytes TargetGauge
 	// JoinWaitingRows: left rows that a join stores, by the source that it waits for.
 	JoinWaitingRows AwaitedGauge
+	// LookupKeysTotal: keys that a join has asked another system for, and got an answer.
+	LookupKeysTotal TargetCounter
+	// LookupCacheHitsTotal: keys that a join has found in its cache.
+	LookupCacheHitsTotal TargetCounter
+	// RetainedWalBytes: bytes of WAL that PostgreSQL keeps for the slot of an ingestor.
+	RetainedWalBytes TargetGauge
 	// RetainedRowsDiscardedTotal: rows that windows, joins, correlators and reorderers retained until
 	// a change, a DROP or the end of their branch discarded them.
 	RetainedRowsDiscardedTotal LossCounter
@@ -330,7 +336,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		MessageErrorsTotal:                   MessageErrorCounter{r.counters("nervix_message_errors_total", "Records that met their message error policy.", "domain", "target_kind", "target", "operation", "policy")},
 		IngestErrorsTotal:                    IngestErrorCounter{r.counters("nervix_ingest_errors_total", "Failures of an ingestor that are not tied to one record's route.", "domain", "target_kind", "target", "stage")},
 		IngestorHeld:                         HoldGauge{r.gauges("nervix_ingestor_held", "1 while a pause keeps records out of the ingestor.", "domain", "target_kind", "target", "hold")},
-		ConnectionReady:                      TargetGauge{r.gauges("nervix_connection_ready", "1 while an ingestor or emitter is connected to its external system.", "domain", "target_kind", "target")},
+		ConnectionReady:                      TargetGauge{r.gauges("nervix_connection_ready", "1 while an ingestor, emitter or lookup is connected to its external system.", "domain", "target_kind", "target")},
 		ConnectionFailuresTotal:              TargetCounter{r.counters("nervix_connection_failures_total", "Times a connection to an external system was found unusable, retries included.", "domain", "target_kind", "target")},
 		AckPending:                           DomainWatched{r.watched("nervix_ack_pending", "Groups of source records that wait for an outcome.", "domain")},
 		AckOutcomesTotal:                     DomainOutcomeCounter{r.counters("nervix_ack_outcomes_total", "Outcomes of source records; a group of a source without acknowledgement counts once.", "domain", "outcome")},
@@ -341,6 +347,9 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		MissingRowsTotal:                     TargetCounter{r.counters("nervix_missing_rows_total", "Left rows of a join that went to ON MISSING.", "domain", "target_kind", "target")},
 		JoinBufferBytes:                      TargetGauge{r.gauges("nervix_join_buffer_bytes", "Bytes of the rows that a join stores, without the newest row of each key of its table.", "domain", "target_kind", "target")},
 		JoinWaitingRows:                      AwaitedGauge{r.gauges("nervix_join_waiting_rows", "Left rows that a join stores, by the source that it waits for.", "domain", "target_kind", "target", "ingestor")},
+		LookupKeysTotal:                      TargetCounter{r.counters("nervix_lookup_keys_total", "Keys that a join has asked another system for, and got an answer.", "domain", "target_kind", "target")},
+		LookupCacheHitsTotal:                 TargetCounter{r.counters("nervix_lookup_cache_hits_total", "Keys that a join has found in its cache.", "domain", "target_kind", "target")},
+		RetainedWalBytes:                     TargetGauge{r.gauges("nervix_retained_wal_bytes", "Bytes of WAL that PostgreSQL keeps for the slot of an ingestor.", "domain", "target_kind", "target")},
 		RetainedRowsDiscardedTotal:           LossCounter{r.counters("nervix_retained_rows_discarded_total", "Rows that windows, joins, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them.", "loss")},
 		GuestCallbacksTotal:                  TargetCounter{r.counters("nervix_guest_callbacks_total", "Batches, timers and flushes that the guest of a WASM processor was called for.", "domain", "target_kind", "target")},
 		GuestSecondsTotal:                    TargetCounter{r.counters("nervix_guest_seconds_total", "Time in those callbacks, with the starts, loads and saves that they needed.", "domain", "target_kind", "target")},

@@ -1248,6 +1248,58 @@ func (v *Join) Clone() *Join {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *PostgresLookup) Clone() *PostgresLookup {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Key = append(v.Key[:0:0], v.Key...)
+	for i := range c.Key {
+		c.Key[i] = *v.Key[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RedisLookup) Clone() *RedisLookup {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Key = CloneExpression(v.Key)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HTTPLookup) Clone() *HTTPLookup {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Method = CloneExpression(v.Method)
+	c.Path = CloneExpression(v.Path)
+	c.Body = CloneExpression(v.Body)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *LookupJoin) Clone() *LookupJoin {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Left = *v.Left.Clone()
+	c.Target = CloneLookupTarget(v.Target)
+	c.Cache = v.Cache.Clone()
+	c.Missing = CloneTimeoutAction(v.Missing)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
+	for i := range c.Routes {
+		c.Routes[i] = *v.Routes[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *TensorDimension) Clone() *TensorDimension {
 	if v == nil {
 		return nil
@@ -1847,6 +1899,16 @@ func (v *RedisStreamSource) Clone() *RedisStreamSource {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *PostgresSource) Clone() *PostgresSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Mode = CloneSourceMode(v.Mode)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *PrometheusSource) Clone() *PrometheusSource {
 	if v == nil {
 		return nil
@@ -2276,6 +2338,8 @@ func CloneModel(value Model) Model {
 		return v.Clone()
 	case *Join:
 		return v.Clone()
+	case *LookupJoin:
+		return v.Clone()
 	}
 	return nil
 }
@@ -2299,6 +2363,19 @@ func CloneJoinMatch(value JoinMatch) JoinMatch {
 	case *MatchAsof:
 		return v.Clone()
 	case *MatchWithin:
+		return v.Clone()
+	}
+	return nil
+}
+
+// CloneLookupTarget copies a value of the union deeply; nil gives nil.
+func CloneLookupTarget(value LookupTarget) LookupTarget {
+	switch v := value.(type) {
+	case *PostgresLookup:
+		return v.Clone()
+	case *RedisLookup:
+		return v.Clone()
+	case *HTTPLookup:
 		return v.Clone()
 	}
 	return nil
@@ -2424,6 +2501,8 @@ func CloneSource(value Source) Source {
 	case *JetStreamSource:
 		return v.Clone()
 	case *RedisStreamSource:
+		return v.Clone()
+	case *PostgresSource:
 		return v.Clone()
 	}
 	return nil

@@ -389,6 +389,16 @@ func (v *ClientSource) WireSize() canonical.Size {
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
+func (v *TimestampAt) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 1)
+	if v.Metadata {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
 func (v *Ingestor) WireSize() canonical.Size {
 	size := canonical.SizeOf(1, 7)
 	if v.GeneralRoute != nil {

@@ -359,6 +359,18 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("Join", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Join(), canonical.SizeOf(1, 8), model.JoinToWire, model.JoinFromWire, (*model.Join).Equal, (*model.Join).Clone))
 	})
+	t.Run("PostgresLookup", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.PostgresLookup(), canonical.SizeOf(0, 3), model.PostgresLookupToWire, model.PostgresLookupFromWire, (*model.PostgresLookup).Equal, (*model.PostgresLookup).Clone))
+	})
+	t.Run("RedisLookup", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RedisLookup(), canonical.SizeOf(1, 2), model.RedisLookupToWire, model.RedisLookupFromWire, (*model.RedisLookup).Equal, (*model.RedisLookup).Clone))
+	})
+	t.Run("HTTPLookup", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.HTTPLookup(), canonical.SizeOf(1, 4), model.HTTPLookupToWire, model.HTTPLookupFromWire, (*model.HTTPLookup).Equal, (*model.HTTPLookup).Clone))
+	})
+	t.Run("LookupJoin", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.LookupJoin(), canonical.SizeOf(1, 8), model.LookupJoinToWire, model.LookupJoinFromWire, (*model.LookupJoin).Equal, (*model.LookupJoin).Clone))
+	})
 	t.Run("TensorDimension", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TensorDimension(), canonical.SizeOf(1, 0), model.TensorDimensionToWire, model.TensorDimensionFromWire, (*model.TensorDimension).Equal, (*model.TensorDimension).Clone))
 	})
@@ -518,6 +530,9 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("RedisStreamSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RedisStreamSource(), canonical.SizeOf(1, 5), model.RedisStreamSourceToWire, model.RedisStreamSourceFromWire, (*model.RedisStreamSource).Equal, (*model.RedisStreamSource).Clone))
 	})
+	t.Run("PostgresSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.PostgresSource(), canonical.SizeOf(1, 4), model.PostgresSourceToWire, model.PostgresSourceFromWire, (*model.PostgresSource).Equal, (*model.PostgresSource).Clone))
+	})
 	t.Run("PrometheusSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.PrometheusSource(), canonical.SizeOf(0, 3), model.PrometheusSourceToWire, model.PrometheusSourceFromWire, (*model.PrometheusSource).Equal, (*model.PrometheusSource).Clone))
 	})
@@ -567,7 +582,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TimestampNow(), canonical.SizeOf(0, 0), model.TimestampNowToWire, model.TimestampNowFromWire, (*model.TimestampNow).Equal, (*model.TimestampNow).Clone))
 	})
 	t.Run("TimestampAt", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TimestampAt(), canonical.SizeOf(0, 1), model.TimestampAtToWire, model.TimestampAtFromWire, (*model.TimestampAt).Equal, (*model.TimestampAt).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TimestampAt(), canonical.SizeOf(1, 1), model.TimestampAtToWire, model.TimestampAtFromWire, (*model.TimestampAt).Equal, (*model.TimestampAt).Clone))
 	})
 	t.Run("BranchAssignment", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.BranchAssignment(), canonical.SizeOf(1, 2), model.BranchAssignmentToWire, model.BranchAssignmentFromWire, (*model.BranchAssignment).Equal, (*model.BranchAssignment).Clone))
@@ -634,6 +649,9 @@ func TestRoundTrip(t *testing.T) {
 	})
 	t.Run("JoinMatch", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.JoinMatch(), model.JoinMatchToWire, model.JoinMatchFromWire, model.EqualJoinMatch, model.CloneJoinMatch))
+	})
+	t.Run("LookupTarget", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.LookupTarget(), model.LookupTargetToWire, model.LookupTargetFromWire, model.EqualLookupTarget, model.CloneLookupTarget))
 	})
 	t.Run("SinkMode", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.SinkMode(), model.SinkModeToWire, model.SinkModeFromWire, model.EqualSinkMode, model.CloneSinkMode))

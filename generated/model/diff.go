@@ -113,6 +113,10 @@ func Diff(base, candidate Model) []Change {
 		if b, same := candidate.(*Join); same {
 			return a.diff(b, "", nil)
 		}
+	case *LookupJoin:
+		if b, same := candidate.(*LookupJoin); same {
+			return a.diff(b, "", nil)
+		}
 	}
 	return []Change{{
 		Aspect: "kind",
@@ -1196,6 +1200,64 @@ func (a *Join) diff(b *Join, path string, changes []Change) []Change {
 			Aspect: "structure",
 			Level:  LevelEntityPause,
 			Path:   path + "match",
+		})
+	}
+	if !EqualTimeoutAction(a.Missing, b.Missing) {
+		changes = append(changes, Change{
+			Aspect: "missing rows",
+			Level:  LevelEntityPause,
+			Path:   path + "missing",
+		})
+	}
+	if !a.Branching.Equal(&b.Branching) {
+		changes = append(changes, Change{
+			Aspect: "branching",
+			Level:  LevelEntityPause,
+			Path:   path + "branching",
+		})
+	}
+	if len(a.Routes) != len(b.Routes) {
+		changes = append(changes, Change{
+			Aspect: "routes",
+			Level:  LevelEntityPause,
+			Path:   path + "routes",
+		})
+	} else {
+		for i := range a.Routes {
+			changes = a.Routes[i].diff(&b.Routes[i], path+"routes["+strconv.Itoa(i)+"].", changes)
+		}
+	}
+	return changes
+}
+
+func (a *LookupJoin) diff(b *LookupJoin, path string, changes []Change) []Change {
+	if a.Detached != b.Detached {
+		changes = append(changes, Change{
+			Aspect: "attachment",
+			Level:  LevelEntityPause,
+			Path:   path + "detached",
+		})
+	}
+	changes = a.Left.diff(&b.Left, path+"left.", changes)
+	if !EqualLookupTarget(a.Target, b.Target) {
+		changes = append(changes, Change{
+			Aspect: "lookup",
+			Level:  LevelEntityPause,
+			Path:   path + "target",
+		})
+	}
+	if a.Codec != b.Codec {
+		changes = append(changes, Change{
+			Aspect: "codec",
+			Level:  LevelEntityPause,
+			Path:   path + "codec",
+		})
+	}
+	if !a.Cache.Equal(b.Cache) {
+		changes = append(changes, Change{
+			Aspect: "cache",
+			Level:  LevelEntityPause,
+			Path:   path + "cache",
 		})
 	}
 	if !EqualTimeoutAction(a.Missing, b.Missing) {

@@ -1076,6 +1076,54 @@ func (a *Join) Equal(b *Join) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *PostgresLookup) Equal(b *PostgresLookup) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Table == b.Table &&
+		equalModelColumnValueLists(a.Key, b.Key)
+}
+
+// Equal compares all fields deeply.
+func (a *RedisLookup) Equal(b *RedisLookup) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Hash == b.Hash &&
+		EqualExpression(a.Key, b.Key)
+}
+
+// Equal compares all fields deeply.
+func (a *HTTPLookup) Equal(b *HTTPLookup) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		EqualExpression(a.Method, b.Method) &&
+		EqualExpression(a.Path, b.Path) &&
+		EqualExpression(a.Body, b.Body) &&
+		a.Parallel == b.Parallel
+}
+
+// Equal compares all fields deeply.
+func (a *LookupJoin) Equal(b *LookupJoin) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.Detached == b.Detached &&
+		a.Left.Equal(&b.Left) &&
+		EqualLookupTarget(a.Target, b.Target) &&
+		a.Codec == b.Codec &&
+		a.Cache.Equal(b.Cache) &&
+		EqualTimeoutAction(a.Missing, b.Missing) &&
+		a.Branching.Equal(&b.Branching) &&
+		equalModelRouteLists(a.Routes, b.Routes)
+}
+
+// Equal compares all fields deeply.
 func (a *TensorDimension) Equal(b *TensorDimension) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1632,6 +1680,18 @@ func (a *RedisStreamSource) Equal(b *RedisStreamSource) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *PostgresSource) Equal(b *PostgresSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Publication == b.Publication &&
+		a.Slot == b.Slot &&
+		a.WithoutSnapshot == b.WithoutSnapshot &&
+		EqualSourceMode(a.Mode, b.Mode)
+}
+
+// Equal compares all fields deeply.
 func (a *PrometheusSource) Equal(b *PrometheusSource) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1788,7 +1848,8 @@ func (a *TimestampAt) Equal(b *TimestampAt) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return a.Field == b.Field
+	return a.Field == b.Field &&
+		a.Metadata == b.Metadata
 }
 
 // Equal compares all fields deeply.
@@ -2106,6 +2167,9 @@ func EqualModel(a, b Model) bool {
 	case *Join:
 		y, same := b.(*Join)
 		return same && x.Equal(y)
+	case *LookupJoin:
+		y, same := b.(*LookupJoin)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -2134,6 +2198,22 @@ func EqualJoinMatch(a, b JoinMatch) bool {
 		return same && x.Equal(y)
 	case *MatchWithin:
 		y, same := b.(*MatchWithin)
+		return same && x.Equal(y)
+	}
+	return a == nil && b == nil
+}
+
+// EqualLookupTarget compares two values of the union deeply; nil equals nil alone.
+func EqualLookupTarget(a, b LookupTarget) bool {
+	switch x := a.(type) {
+	case *PostgresLookup:
+		y, same := b.(*PostgresLookup)
+		return same && x.Equal(y)
+	case *RedisLookup:
+		y, same := b.(*RedisLookup)
+		return same && x.Equal(y)
+	case *HTTPLookup:
+		y, same := b.(*HTTPLookup)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
@@ -2304,6 +2384,9 @@ func EqualSource(a, b Source) bool {
 		return same && x.Equal(y)
 	case *RedisStreamSource:
 		y, same := b.(*RedisStreamSource)
+		return same && x.Equal(y)
+	case *PostgresSource:
+		y, same := b.(*PostgresSource)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
@@ -2540,6 +2623,15 @@ func equalModelSetRouteLists(a, b []SetRoute) bool {
 }
 
 //go:noinline
+func equalModelColumnValueLists(a, b []ColumnValue) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
 func equalModelTensorDimensionLists(a, b []TensorDimension) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
@@ -2568,15 +2660,6 @@ func equalModelTensorLists(a, b []Tensor) bool {
 
 //go:noinline
 func equalModelGuestRouteLists(a, b []GuestRoute) bool {
-	same := len(a) == len(b)
-	for i := 0; same && i < len(a); i++ {
-		same = a[i].Equal(&b[i])
-	}
-	return same
-}
-
-//go:noinline
-func equalModelColumnValueLists(a, b []ColumnValue) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
 		same = a[i].Equal(&b[i])

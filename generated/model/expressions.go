@@ -366,6 +366,38 @@ func (v *Join) expressions(path string, visit func(path string, e Expression)) {
 	}
 }
 
+func (v *PostgresLookup) expressions(path string, visit func(path string, e Expression)) {
+	for i := range v.Key {
+		v.Key[i].expressions(path+"key["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+func (v *RedisLookup) expressions(path string, visit func(path string, e Expression)) {
+	if v.Key != nil {
+		visit(path+"key", v.Key)
+	}
+}
+
+func (v *HTTPLookup) expressions(path string, visit func(path string, e Expression)) {
+	if v.Method != nil {
+		visit(path+"method", v.Method)
+	}
+	if v.Path != nil {
+		visit(path+"path", v.Path)
+	}
+	if v.Body != nil {
+		visit(path+"body", v.Body)
+	}
+}
+
+func (v *LookupJoin) expressions(path string, visit func(path string, e Expression)) {
+	v.Left.expressions(path+"left.", visit)
+	expressionsLookupTarget(v.Target, path+"target.", visit)
+	for i := range v.Routes {
+		v.Routes[i].expressions(path+"routes["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
 func (v *TensorInput) expressions(path string, visit func(path string, e Expression)) {
 	if v.Value != nil {
 		visit(path+"value", v.Value)
@@ -644,6 +676,8 @@ func expressionsModel(value Model, path string, visit func(path string, e Expres
 		v.expressions(path, visit)
 	case *Join:
 		v.expressions(path, visit)
+	case *LookupJoin:
+		v.expressions(path, visit)
 	}
 }
 
@@ -652,6 +686,17 @@ func expressionsJoinMatch(value JoinMatch, path string, visit func(path string, 
 	case *MatchLatest:
 		v.expressions(path, visit)
 	case *MatchAsof:
+		v.expressions(path, visit)
+	}
+}
+
+func expressionsLookupTarget(value LookupTarget, path string, visit func(path string, e Expression)) {
+	switch v := value.(type) {
+	case *PostgresLookup:
+		v.expressions(path, visit)
+	case *RedisLookup:
+		v.expressions(path, visit)
+	case *HTTPLookup:
 		v.expressions(path, visit)
 	}
 }

@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "b1fd4f24cb60ca0e352dbcdef2286f6f422390fd2a7b0f7176d46bfd541606a8"
+const Fingerprint = "8b8db4efbedf20c4bd8d20bcfa1bd55ffb9f34276236e467e58ba7168af3232c"

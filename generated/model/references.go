@@ -519,6 +519,64 @@ func (v *Join) references(path string, visit func(Reference)) {
 	}
 }
 
+func (v *PostgresLookup) references(path string, visit func(Reference)) {
+	if v.Client != "" {
+		visit(Reference{
+			Kind: KindClient,
+			Name: v.Client,
+			Path: path + "client",
+			Role: "client",
+		})
+	}
+	for i := range v.Key {
+		v.Key[i].references(path+"key["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+func (v *RedisLookup) references(path string, visit func(Reference)) {
+	if v.Client != "" {
+		visit(Reference{
+			Kind: KindClient,
+			Name: v.Client,
+			Path: path + "client",
+			Role: "client",
+		})
+	}
+	referencesExpression(v.Key, path+"key.", visit)
+}
+
+func (v *HTTPLookup) references(path string, visit func(Reference)) {
+	if v.Client != "" {
+		visit(Reference{
+			Kind: KindClient,
+			Name: v.Client,
+			Path: path + "client",
+			Role: "client",
+		})
+	}
+	referencesExpression(v.Method, path+"method.", visit)
+	referencesExpression(v.Path, path+"path.", visit)
+	referencesExpression(v.Body, path+"body.", visit)
+}
+
+func (v *LookupJoin) references(path string, visit func(Reference)) {
+	v.Left.references(path+"left.", visit)
+	referencesLookupTarget(v.Target, path+"target.", visit)
+	if v.Codec != "" {
+		visit(Reference{
+			Kind: KindCodec,
+			Name: v.Codec,
+			Path: path + "codec",
+			Role: "codec",
+		})
+	}
+	referencesTimeoutAction(v.Missing, path+"missing.", visit)
+	v.Branching.references(path+"branching.", visit)
+	for i := range v.Routes {
+		v.Routes[i].references(path+"routes["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
 func (v *TensorInput) references(path string, visit func(Reference)) {
 	referencesExpression(v.Value, path+"value.", visit)
 }
@@ -948,6 +1006,17 @@ func (v *RedisStreamSource) references(path string, visit func(Reference)) {
 	}
 }
 
+func (v *PostgresSource) references(path string, visit func(Reference)) {
+	if v.Client != "" {
+		visit(Reference{
+			Kind: KindClient,
+			Name: v.Client,
+			Path: path + "client",
+			Role: "client",
+		})
+	}
+}
+
 func (v *PrometheusSource) references(path string, visit func(Reference)) {
 	if v.Client != "" {
 		visit(Reference{
@@ -1240,6 +1309,8 @@ func referencesModel(value Model, path string, visit func(Reference)) {
 		v.references(path, visit)
 	case *Join:
 		v.references(path, visit)
+	case *LookupJoin:
+		v.references(path, visit)
 	}
 }
 
@@ -1255,6 +1326,17 @@ func referencesJoinMatch(value JoinMatch, path string, visit func(Reference)) {
 	case *MatchLatest:
 		v.references(path, visit)
 	case *MatchAsof:
+		v.references(path, visit)
+	}
+}
+
+func referencesLookupTarget(value LookupTarget, path string, visit func(Reference)) {
+	switch v := value.(type) {
+	case *PostgresLookup:
+		v.references(path, visit)
+	case *RedisLookup:
+		v.references(path, visit)
+	case *HTTPLookup:
 		v.references(path, visit)
 	}
 }
@@ -1344,6 +1426,8 @@ func referencesSource(value Source, path string, visit func(Reference)) {
 	case *JetStreamSource:
 		v.references(path, visit)
 	case *RedisStreamSource:
+		v.references(path, visit)
+	case *PostgresSource:
 		v.references(path, visit)
 	}
 }

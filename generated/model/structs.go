@@ -1437,6 +1437,80 @@ func (m *Join) ModelKey() Key {
 	}
 }
 
+// PostgresLookup: WITH POSTGRES, the row of a table or view.
+type PostgresLookup struct {
+	// Client: A POSTGRES client.
+	Client string
+	// Table: Verbatim table.
+	Table string
+	// Key: Columns in written order.
+	Key []ColumnValue
+}
+
+// RedisLookup: WITH REDIS, the value of a key.
+type RedisLookup struct {
+	// Client: A REDIS client.
+	Client string
+	// Hash: HASH instead of KEY.
+	Hash bool
+	// Key: Key of a row.
+	Key Expression
+}
+
+// HTTPLookup: WITH HTTP, the answer to a request.
+type HTTPLookup struct {
+	// Client: An HTTP client.
+	Client string
+	// Method: Method of a row.
+	Method Expression
+	// Path: Path of a row.
+	Path Expression
+	// Body: Body of a row; none when absent.
+	Body Expression
+	// Parallel: Requests in flight.
+	Parallel uint64
+}
+
+// LookupJoin: Gives each row the answer of another system to its key.
+type LookupJoin struct {
+	// Name: Name in the domain.
+	Name string
+	// Detached: DETACHED instead of ATTACHED.
+	Detached bool
+	// Left: FROM.
+	Left JoinSide
+	// Target: WITH.
+	Target LookupTarget
+	// Codec: Decodes an answer as the right row.
+	Codec string
+	// Cache: How long an answer is used again; never when absent.
+	Cache *Duration
+	// Missing: ON MISSING; absent for NULL, which gives the routes a partner of nulls.
+	Missing TimeoutAction
+	// Branching: Branch of all inputs and outputs.
+	Branching Branching
+	// Routes: At least one.
+	Routes []Route
+}
+
+// ModelKind gives the kind of this Model.
+func (m *LookupJoin) ModelKind() Kind {
+	return KindJoin
+}
+
+// ModelName gives the folded name of this Model.
+func (m *LookupJoin) ModelName() string {
+	return m.Name
+}
+
+// ModelKey gives the identity of this Model inside its domain.
+func (m *LookupJoin) ModelKey() Key {
+	return Key{
+		Kind: KindJoin,
+		Name: m.Name,
+	}
+}
+
 // TensorDimension: One axis of a tensor.
 type TensorDimension struct {
 	// Kind: How its length is known.
@@ -2086,6 +2160,20 @@ type RedisStreamSource struct {
 	Mode SourceMode
 }
 
+// PostgresSource: FROM POSTGRES, the changes of the tables of a publication.
+type PostgresSource struct {
+	// Client: A POSTGRES client.
+	Client string
+	// Publication: Verbatim publication.
+	Publication string
+	// Slot: Verbatim replication slot.
+	Slot string
+	// WithoutSnapshot: The rows that the tables already have are not read.
+	WithoutSnapshot bool
+	// Mode: ACK SEQUENTIAL or ACK PARALLEL.
+	Mode SourceMode
+}
+
 // PrometheusSource: FROM PROMETHEUS, a query.
 type PrometheusSource struct {
 	// Client: A PROMETHEUS client.
@@ -2225,6 +2313,8 @@ type TimestampNow struct{}
 type TimestampAt struct {
 	// Field: The field.
 	Field string
+	// Metadata: It is a field of the metadata of the source.
+	Metadata bool
 }
 
 // BranchAssignment: One key assignment of BRANCHED BY … SET.

@@ -326,6 +326,7 @@ func (*WASMProcessor) isModel()     {}
 func (*Emitter) isModel()           {}
 func (*Placement) isModel()         {}
 func (*Join) isModel()              {}
+func (*LookupJoin) isModel()        {}
 
 // ModelVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -356,6 +357,7 @@ type ModelVisitor[R any] interface {
 	VisitEmitter(*Emitter) R
 	VisitPlacement(*Placement) R
 	VisitJoin(*Join) R
+	VisitLookupJoin(*LookupJoin) R
 }
 
 // VisitModel calls the method of the value's variant; value must not be nil.
@@ -413,6 +415,8 @@ func VisitModel[R any](value Model, visitor ModelVisitor[R]) R {
 		return visitor.VisitPlacement(v)
 	case *Join:
 		return visitor.VisitJoin(v)
+	case *LookupJoin:
+		return visitor.VisitLookupJoin(v)
 	}
 	panic("model: nil Model")
 }
@@ -475,6 +479,38 @@ func VisitJoinMatch[R any](value JoinMatch, visitor JoinMatchVisitor[R]) R {
 		return visitor.VisitMatchWithin(v)
 	}
 	panic("model: nil JoinMatch")
+}
+
+// LookupTarget: What a join asks for its right side.
+//
+// It is sealed; its variants are pointers to the structs listed in its visitor.
+type LookupTarget interface {
+	isLookupTarget()
+}
+
+func (*PostgresLookup) isLookupTarget() {}
+func (*RedisLookup) isLookupTarget()    {}
+func (*HTTPLookup) isLookupTarget()     {}
+
+// LookupTargetVisitor has one method per variant, so that a new variant fails to compile until
+// every visitor deals with it.
+type LookupTargetVisitor[R any] interface {
+	VisitPostgresLookup(*PostgresLookup) R
+	VisitRedisLookup(*RedisLookup) R
+	VisitHTTPLookup(*HTTPLookup) R
+}
+
+// VisitLookupTarget calls the method of the value's variant; value must not be nil.
+func VisitLookupTarget[R any](value LookupTarget, visitor LookupTargetVisitor[R]) R {
+	switch v := value.(type) {
+	case *PostgresLookup:
+		return visitor.VisitPostgresLookup(v)
+	case *RedisLookup:
+		return visitor.VisitRedisLookup(v)
+	case *HTTPLookup:
+		return visitor.VisitHTTPLookup(v)
+	}
+	panic("model: nil LookupTarget")
 }
 
 // SinkMode: How a sink publishes.
@@ -696,6 +732,7 @@ func (*SyslogSource) isSource()      {}
 func (*ClientSource) isSource()      {}
 func (*JetStreamSource) isSource()   {}
 func (*RedisStreamSource) isSource() {}
+func (*PostgresSource) isSource()    {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -716,6 +753,7 @@ type SourceVisitor[R any] interface {
 	VisitClientSource(*ClientSource) R
 	VisitJetStreamSource(*JetStreamSource) R
 	VisitRedisStreamSource(*RedisStreamSource) R
+	VisitPostgresSource(*PostgresSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -753,6 +791,8 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitJetStreamSource(v)
 	case *RedisStreamSource:
 		return visitor.VisitRedisStreamSource(v)
+	case *PostgresSource:
+		return visitor.VisitPostgresSource(v)
 	}
 	panic("model: nil Source")
 }

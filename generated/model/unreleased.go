@@ -116,8 +116,20 @@ func (v *SQSSource) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *TimestampAt) Unreleased() string {
+	if v.Metadata {
+		return "TimestampAt.Metadata"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Ingestor) Unreleased() string {
 	if name := UnreleasedSource(v.Source); name != "" {
+		return name
+	}
+	if name := UnreleasedTimestamp(v.Timestamp); name != "" {
 		return name
 	}
 	return ""
@@ -135,6 +147,8 @@ func UnreleasedModel(v Model) string {
 		return v.Unreleased()
 	case *Join:
 		return "Join"
+	case *LookupJoin:
+		return "LookupJoin"
 	}
 	return ""
 }
@@ -148,6 +162,18 @@ func UnreleasedSource(v Source) string {
 	case *RabbitMQSource:
 		return v.Unreleased()
 	case *SQSSource:
+		return v.Unreleased()
+	case *PostgresSource:
+		return "PostgresSource"
+	}
+	return ""
+}
+
+// UnreleasedTimestamp names the first thing in v that the last release cannot decode; it is empty
+// if there is none.
+func UnreleasedTimestamp(v Timestamp) string {
+	switch v := v.(type) {
+	case *TimestampAt:
 		return v.Unreleased()
 	}
 	return ""

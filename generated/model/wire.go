@@ -2621,6 +2621,151 @@ func JoinFromWire(d *canonical.Decoder, v *Join) {
 	}
 }
 
+// PostgresLookupToWire fills the wire form of the record.
+func PostgresLookupToWire(e *canonical.Encoder, v *PostgresLookup) {
+	e.Text("client", 0, v.Client)
+	e.Text("table", 1, v.Table)
+	if e.List("key", 2, len(v.Key), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ColumnValueToWire(e, &v.Key[i])
+		}
+	}
+}
+
+// PostgresLookupFromWire reads the wire form of the record.
+func PostgresLookupFromWire(d *canonical.Decoder, v *PostgresLookup) {
+	v.Client = d.Text("client", 0)
+	v.Table = d.Text("table", 1)
+	if n := d.List("key", 2); n > 0 {
+		v.Key = make([]ColumnValue, n)
+		for i := 0; d.Element(i); i++ {
+			ColumnValueFromWire(d, &v.Key[i])
+		}
+	}
+}
+
+// RedisLookupToWire fills the wire form of the record.
+func RedisLookupToWire(e *canonical.Encoder, v *RedisLookup) {
+	e.Text("client", 0, v.Client)
+	e.Bool(0, v.Hash)
+	if e.Enter("key", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Key)
+		e.Leave()
+	}
+}
+
+// RedisLookupFromWire reads the wire form of the record.
+func RedisLookupFromWire(d *canonical.Decoder, v *RedisLookup) {
+	v.Client = d.Text("client", 0)
+	v.Hash = d.Bool(0)
+	if d.Enter("key", 1) {
+		v.Key = ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// HTTPLookupToWire fills the wire form of the record.
+func HTTPLookupToWire(e *canonical.Encoder, v *HTTPLookup) {
+	e.Text("client", 0, v.Client)
+	if e.Enter("method", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Method)
+		e.Leave()
+	}
+	if e.Enter("path", 2, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Path)
+		e.Leave()
+	}
+	if v.Body != nil && e.Enter("body", 3, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Body)
+		e.Leave()
+	}
+	e.Uint64(0, v.Parallel)
+}
+
+// HTTPLookupFromWire reads the wire form of the record.
+func HTTPLookupFromWire(d *canonical.Decoder, v *HTTPLookup) {
+	v.Client = d.Text("client", 0)
+	if d.Enter("method", 1) {
+		v.Method = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("path", 2) {
+		v.Path = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Has(3) && d.Enter("body", 3) {
+		v.Body = ExpressionFromWire(d)
+		d.Leave()
+	}
+	v.Parallel = d.Uint64(0)
+}
+
+// LookupJoinToWire fills the wire form of the record.
+func LookupJoinToWire(e *canonical.Encoder, v *LookupJoin) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.Detached)
+	if e.Enter("left", 1, canonical.SizeOf(0, 2)) {
+		JoinSideToWire(e, &v.Left)
+		e.Leave()
+	}
+	if e.Enter("target", 2, canonical.UnionSize()) {
+		LookupTargetToWire(e, v.Target)
+		e.Leave()
+	}
+	e.Text("codec", 3, v.Codec)
+	if v.Cache != nil && e.Enter("cache", 4, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, v.Cache)
+		e.Leave()
+	}
+	if v.Missing != nil && e.Enter("missing", 5, canonical.UnionSize()) {
+		TimeoutActionToWire(e, v.Missing)
+		e.Leave()
+	}
+	if e.Enter("branching", 6, canonical.SizeOf(0, 1)) {
+		BranchingToWire(e, &v.Branching)
+		e.Leave()
+	}
+	if e.List("routes", 7, len(v.Routes), canonical.SizeOf(0, 4)) {
+		for i := 0; e.Element(i); i++ {
+			RouteToWire(e, &v.Routes[i])
+		}
+	}
+}
+
+// LookupJoinFromWire reads the wire form of the record.
+func LookupJoinFromWire(d *canonical.Decoder, v *LookupJoin) {
+	v.Name = d.Text("name", 0)
+	v.Detached = d.Bool(0)
+	if d.Enter("left", 1) {
+		JoinSideFromWire(d, &v.Left)
+		d.Leave()
+	}
+	if d.Enter("target", 2) {
+		v.Target = LookupTargetFromWire(d)
+		d.Leave()
+	}
+	v.Codec = d.Text("codec", 3)
+	if d.Has(4) && d.Enter("cache", 4) {
+		v.Cache = new(Duration)
+		DurationFromWire(d, v.Cache)
+		d.Leave()
+	}
+	if d.Has(5) && d.Enter("missing", 5) {
+		v.Missing = TimeoutActionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("branching", 6) {
+		BranchingFromWire(d, &v.Branching)
+		d.Leave()
+	}
+	if n := d.List("routes", 7); n > 0 {
+		v.Routes = make([]Route, n)
+		for i := 0; d.Element(i); i++ {
+			RouteFromWire(d, &v.Routes[i])
+		}
+	}
+}
+
 // TensorDimensionToWire fills the wire form of the record.
 func TensorDimensionToWire(e *canonical.Encoder, v *TensorDimension) {
 	e.Enum("kind", 0, uint8(v.Kind), 3)
@@ -4065,6 +4210,30 @@ func RedisStreamSourceFromWire(d *canonical.Decoder, v *RedisStreamSource) {
 	}
 }
 
+// PostgresSourceToWire fills the wire form of the record.
+func PostgresSourceToWire(e *canonical.Encoder, v *PostgresSource) {
+	e.Text("client", 0, v.Client)
+	e.Text("publication", 1, v.Publication)
+	e.Text("slot", 2, v.Slot)
+	e.Bool(0, v.WithoutSnapshot)
+	if e.Enter("mode", 3, canonical.UnionSize()) {
+		SourceModeToWire(e, v.Mode)
+		e.Leave()
+	}
+}
+
+// PostgresSourceFromWire reads the wire form of the record.
+func PostgresSourceFromWire(d *canonical.Decoder, v *PostgresSource) {
+	v.Client = d.Text("client", 0)
+	v.Publication = d.Text("publication", 1)
+	v.Slot = d.Text("slot", 2)
+	v.WithoutSnapshot = d.Bool(0)
+	if d.Enter("mode", 3) {
+		v.Mode = SourceModeFromWire(d)
+		d.Leave()
+	}
+}
+
 // PrometheusSourceToWire fills the wire form of the record.
 func PrometheusSourceToWire(e *canonical.Encoder, v *PrometheusSource) {
 	e.Text("client", 0, v.Client)
@@ -4332,11 +4501,13 @@ func TimestampNowFromWire(d *canonical.Decoder, v *TimestampNow) {}
 // TimestampAtToWire fills the wire form of the record.
 func TimestampAtToWire(e *canonical.Encoder, v *TimestampAt) {
 	e.Text("field", 0, v.Field)
+	e.Bool(0, v.Metadata)
 }
 
 // TimestampAtFromWire reads the wire form of the record.
 func TimestampAtFromWire(d *canonical.Decoder, v *TimestampAt) {
 	v.Field = d.Text("field", 0)
+	v.Metadata = d.Bool(0)
 }
 
 // BranchAssignmentToWire fills the wire form of the record.
@@ -5045,6 +5216,9 @@ func ModelToWire(e *canonical.Encoder, value Model) {
 	case *Join:
 		e.Variant(26, canonical.SizeOf(1, 8))
 		JoinToWire(e, v)
+	case *LookupJoin:
+		e.Variant(27, canonical.SizeOf(1, 8))
+		LookupJoinToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -5052,7 +5226,7 @@ func ModelToWire(e *canonical.Encoder, value Model) {
 
 // ModelFromWire reads the wire form of the union.
 func ModelFromWire(d *canonical.Decoder) Model {
-	switch d.Variant(26) {
+	switch d.Variant(27) {
 	case 1:
 		v := new(Schema)
 		SchemaFromWire(d, v)
@@ -5157,6 +5331,10 @@ func ModelFromWire(d *canonical.Decoder) Model {
 		v := new(Join)
 		JoinFromWire(d, v)
 		return v
+	case 27:
+		v := new(LookupJoin)
+		LookupJoinFromWire(d, v)
+		return v
 	}
 	return nil
 }
@@ -5221,6 +5399,42 @@ func JoinMatchFromWire(d *canonical.Decoder) JoinMatch {
 	case 3:
 		v := new(MatchWithin)
 		MatchWithinFromWire(d, v)
+		return v
+	}
+	return nil
+}
+
+// LookupTargetToWire fills the wire form of the union.
+func LookupTargetToWire(e *canonical.Encoder, value LookupTarget) {
+	switch v := value.(type) {
+	case *PostgresLookup:
+		e.Variant(1, canonical.SizeOf(0, 3))
+		PostgresLookupToWire(e, v)
+	case *RedisLookup:
+		e.Variant(2, canonical.SizeOf(1, 2))
+		RedisLookupToWire(e, v)
+	case *HTTPLookup:
+		e.Variant(3, canonical.SizeOf(1, 4))
+		HTTPLookupToWire(e, v)
+	default:
+		e.Missing()
+	}
+}
+
+// LookupTargetFromWire reads the wire form of the union.
+func LookupTargetFromWire(d *canonical.Decoder) LookupTarget {
+	switch d.Variant(3) {
+	case 1:
+		v := new(PostgresLookup)
+		PostgresLookupFromWire(d, v)
+		return v
+	case 2:
+		v := new(RedisLookup)
+		RedisLookupFromWire(d, v)
+		return v
+	case 3:
+		v := new(HTTPLookup)
+		HTTPLookupFromWire(d, v)
 		return v
 	}
 	return nil
@@ -5540,6 +5754,9 @@ func SourceToWire(e *canonical.Encoder, value Source) {
 	case *RedisStreamSource:
 		e.Variant(16, canonical.SizeOf(1, 5))
 		RedisStreamSourceToWire(e, v)
+	case *PostgresSource:
+		e.Variant(17, canonical.SizeOf(1, 4))
+		PostgresSourceToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -5547,7 +5764,7 @@ func SourceToWire(e *canonical.Encoder, value Source) {
 
 // SourceFromWire reads the wire form of the union.
 func SourceFromWire(d *canonical.Decoder) Source {
-	switch d.Variant(16) {
+	switch d.Variant(17) {
 	case 1:
 		v := new(EndpointSource)
 		EndpointSourceFromWire(d, v)
@@ -5612,6 +5829,10 @@ func SourceFromWire(d *canonical.Decoder) Source {
 		v := new(RedisStreamSource)
 		RedisStreamSourceFromWire(d, v)
 		return v
+	case 17:
+		v := new(PostgresSource)
+		PostgresSourceFromWire(d, v)
+		return v
 	}
 	return nil
 }
@@ -5666,7 +5887,7 @@ func TimestampToWire(e *canonical.Encoder, value Timestamp) {
 		e.Variant(1, canonical.SizeOf(0, 0))
 		TimestampNowToWire(e, v)
 	case *TimestampAt:
-		e.Variant(2, canonical.SizeOf(0, 1))
+		e.Variant(2, v.WireSize())
 		TimestampAtToWire(e, v)
 	default:
 		e.Missing()

@@ -8,9 +8,9 @@ type Default[Tree any] struct {
 	Rule func(*NsplParser) Tree
 }
 
-// DefaultSourceMode stands for a missing MODE of a Kafka, Pulsar, JetStream, Redis stream or MQTT
-// source, and otherwise that of a RabbitMQ or SQS source. With an ACK mode, MQTT also gets
-// SESSION PERSISTENT QOS 1.
+// DefaultSourceMode stands for a missing MODE of a Kafka, Pulsar, JetStream, Redis stream,
+// PostgreSQL or MQTT source, and otherwise that of a RabbitMQ or SQS source. With an ACK mode,
+// MQTT also gets SESSION PERSISTENT QOS 1.
 var DefaultSourceMode = Default[ILogModeContext]{"ACK PARALLEL", (*NsplParser).LogMode}
 
 // DefaultEndpointMode stands for a missing MODE of an endpoint.
@@ -93,8 +93,14 @@ var DefaultParquetCompression = Default[ICompressionContext]{"COMPRESSION SNAPPY
 // DefaultLinesCompression stands for a missing COMPRESSION of TO LINES.
 var DefaultLinesCompression = Default[ICompressionContext]{"COMPRESSION GZIP", (*NsplParser).Compression}
 
-// DefaultMethod stands for a missing METHOD.
+// DefaultMethod stands for a missing METHOD of an emitter, and of a lookup with BODY.
 var DefaultMethod = Default[IMethodContext]{"METHOD 'POST'", (*NsplParser).Method}
+
+// DefaultLookupMethod stands for a missing METHOD of a lookup without BODY.
+var DefaultLookupMethod = Default[IMethodContext]{"METHOD 'GET'", (*NsplParser).Method}
+
+// DefaultRequestLimit stands for a missing PARALLEL MAX of a lookup.
+var DefaultRequestLimit = Default[IRequestLimitContext]{"PARALLEL MAX 16", (*NsplParser).RequestLimit}
 
 // DefaultMessageError stands for a missing ON MESSAGE ERROR.
 var DefaultMessageError = Default[IMessageErrorContext]{"ON MESSAGE ERROR LOG", (*NsplParser).MessageError}

@@ -67,9 +67,10 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','",
-		"';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='",
-		"'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'", "'||'",
+		"", "", "", "", "", "", "", "", "", "", "", "'{'", "'}'", "'['", "']'",
+		"'('", "')'", "','", "';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='",
+		"'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'",
+		"'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -127,15 +128,16 @@ func nspllexerLexerInit() {
 		"GZIP", "LINES", "NONE", "PARQUET", "PARTITION", "SNAPPY", "ZSTD", "GRAPH",
 		"TRAFFIC", "ERRORS", "INSTANCE", "PARTITIONS", "PER", "NO", "DAY", "WEEK",
 		"MONTH", "YEAR", "ASOF", "BEFORE", "IDLE", "JOIN", "LAG", "MISSING",
-		"WITHIN", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA",
-		"PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16",
-		"UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8",
-		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
-		"RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS",
-		"RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT",
-		"MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
-		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL",
-		"LESS_OR_GREATER", "DOUBLE_BAR", "UNKNOWN",
+		"WITHIN", "CACHE", "PUBLICATION", "REWIND", "SLOT", "SNAPSHOT", "CASE",
+		"WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT",
+		"RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32",
+		"UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL",
+		"QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE",
+		"LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS", "RIGHT_PARENTHESIS",
+		"COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT", "MINUS", "EQUAL",
+		"NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL", "LESS_OR_EQUAL",
+		"PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL", "LESS_OR_GREATER",
+		"DOUBLE_BAR", "UNKNOWN",
 	}
 	staticData.RuleNames = []string{
 		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
@@ -147,7 +149,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 456, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 461, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -166,11 +168,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 425, 3, 426, 5, 427, 7, 428, 9, 429, 11, 430,
-		13, 431, 15, 432, 17, 433, 19, 434, 21, 435, 23, 436, 25, 437, 27, 438,
-		29, 439, 31, 440, 33, 441, 35, 442, 37, 443, 39, 444, 41, 445, 43, 446,
-		45, 447, 47, 448, 49, 449, 51, 450, 53, 451, 55, 452, 57, 453, 59, 454,
-		61, 455, 63, 456, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 430, 3, 431, 5, 432, 7, 433, 9, 434, 11, 435,
+		13, 436, 15, 437, 17, 438, 19, 439, 21, 440, 23, 441, 25, 442, 27, 443,
+		29, 444, 31, 445, 33, 446, 35, 447, 37, 448, 39, 449, 41, 450, 43, 451,
+		45, 452, 47, 453, 49, 454, 51, 455, 53, 456, 55, 457, 57, 458, 59, 459,
+		61, 460, 63, 461, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -679,58 +681,63 @@ const (
 	NsplLexerLAG               = 402
 	NsplLexerMISSING           = 403
 	NsplLexerWITHIN            = 404
-	NsplLexerCASE              = 405
-	NsplLexerWHEN              = 406
-	NsplLexerTHEN              = 407
-	NsplLexerELSE              = 408
-	NsplLexerEND               = 409
-	NsplLexerINPUT             = 410
-	NsplLexerMETADATA          = 411
-	NsplLexerPARTIAL_OUTPUT    = 412
-	NsplLexerRELAY_STATE       = 413
-	NsplLexerUINT8             = 414
-	NsplLexerINT8              = 415
-	NsplLexerUINT16            = 416
-	NsplLexerINT16             = 417
-	NsplLexerUINT32            = 418
-	NsplLexerINT32             = 419
-	NsplLexerUINT64            = 420
-	NsplLexerINT64             = 421
-	NsplLexerFLOAT32           = 422
-	NsplLexerFLOAT64           = 423
-	NsplLexerUTF8              = 424
-	NsplLexerWORD              = 425
-	NsplLexerNUMERAL           = 426
-	NsplLexerQUOTED            = 427
-	NsplLexerDOLLAR_QUOTED     = 428
-	NsplLexerSPACE             = 429
-	NsplLexerCOMMENT           = 430
-	NsplLexerLEFT_BRACE        = 431
-	NsplLexerRIGHT_BRACE       = 432
-	NsplLexerLEFT_BRACKET      = 433
-	NsplLexerRIGHT_BRACKET     = 434
-	NsplLexerLEFT_PARENTHESIS  = 435
-	NsplLexerRIGHT_PARENTHESIS = 436
-	NsplLexerCOMMA             = 437
-	NsplLexerSEMICOLON         = 438
-	NsplLexerSCOPE_MARK        = 439
-	NsplLexerCOLON             = 440
-	NsplLexerDOT               = 441
-	NsplLexerMINUS             = 442
-	NsplLexerEQUAL             = 443
-	NsplLexerNOT_EQUAL         = 444
-	NsplLexerGREATER           = 445
-	NsplLexerLESS              = 446
-	NsplLexerGREATER_OR_EQUAL  = 447
-	NsplLexerLESS_OR_EQUAL     = 448
-	NsplLexerPLUS              = 449
-	NsplLexerSTAR              = 450
-	NsplLexerSLASH             = 451
-	NsplLexerPERCENT           = 452
-	NsplLexerDOUBLE_EQUAL      = 453
-	NsplLexerLESS_OR_GREATER   = 454
-	NsplLexerDOUBLE_BAR        = 455
-	NsplLexerUNKNOWN           = 456
+	NsplLexerCACHE             = 405
+	NsplLexerPUBLICATION       = 406
+	NsplLexerREWIND            = 407
+	NsplLexerSLOT              = 408
+	NsplLexerSNAPSHOT          = 409
+	NsplLexerCASE              = 410
+	NsplLexerWHEN              = 411
+	NsplLexerTHEN              = 412
+	NsplLexerELSE              = 413
+	NsplLexerEND               = 414
+	NsplLexerINPUT             = 415
+	NsplLexerMETADATA          = 416
+	NsplLexerPARTIAL_OUTPUT    = 417
+	NsplLexerRELAY_STATE       = 418
+	NsplLexerUINT8             = 419
+	NsplLexerINT8              = 420
+	NsplLexerUINT16            = 421
+	NsplLexerINT16             = 422
+	NsplLexerUINT32            = 423
+	NsplLexerINT32             = 424
+	NsplLexerUINT64            = 425
+	NsplLexerINT64             = 426
+	NsplLexerFLOAT32           = 427
+	NsplLexerFLOAT64           = 428
+	NsplLexerUTF8              = 429
+	NsplLexerWORD              = 430
+	NsplLexerNUMERAL           = 431
+	NsplLexerQUOTED            = 432
+	NsplLexerDOLLAR_QUOTED     = 433
+	NsplLexerSPACE             = 434
+	NsplLexerCOMMENT           = 435
+	NsplLexerLEFT_BRACE        = 436
+	NsplLexerRIGHT_BRACE       = 437
+	NsplLexerLEFT_BRACKET      = 438
+	NsplLexerRIGHT_BRACKET     = 439
+	NsplLexerLEFT_PARENTHESIS  = 440
+	NsplLexerRIGHT_PARENTHESIS = 441
+	NsplLexerCOMMA             = 442
+	NsplLexerSEMICOLON         = 443
+	NsplLexerSCOPE_MARK        = 444
+	NsplLexerCOLON             = 445
+	NsplLexerDOT               = 446
+	NsplLexerMINUS             = 447
+	NsplLexerEQUAL             = 448
+	NsplLexerNOT_EQUAL         = 449
+	NsplLexerGREATER           = 450
+	NsplLexerLESS              = 451
+	NsplLexerGREATER_OR_EQUAL  = 452
+	NsplLexerLESS_OR_EQUAL     = 453
+	NsplLexerPLUS              = 454
+	NsplLexerSTAR              = 455
+	NsplLexerSLASH             = 456
+	NsplLexerPERCENT           = 457
+	NsplLexerDOUBLE_EQUAL      = 458
+	NsplLexerLESS_OR_GREATER   = 459
+	NsplLexerDOUBLE_BAR        = 460
+	NsplLexerUNKNOWN           = 461
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

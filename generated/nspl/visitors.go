@@ -43,6 +43,7 @@ type StatementVisitor[R any] interface {
 	VisitUploadResource(IUploadResourceContext) R
 	VisitRebindResource(IRebindResourceContext) R
 	VisitResetWasm(IResetWasmContext) R
+	VisitRewindIngestor(IRewindIngestorContext) R
 	VisitLookup(ILookupContext) R
 	VisitCordonNode(ICordonNodeContext) R
 	VisitUncordonNode(IUncordonNodeContext) R
@@ -93,6 +94,8 @@ func VisitStatement[R any](tree IStatementContext, visitor StatementVisitor[R]) 
 		return visitor.VisitRebindResource(tree.RebindResource())
 	case hasRule(tree, NsplParserRULE_resetWasm):
 		return visitor.VisitResetWasm(tree.ResetWasm())
+	case hasRule(tree, NsplParserRULE_rewindIngestor):
+		return visitor.VisitRewindIngestor(tree.RewindIngestor())
 	case hasRule(tree, NsplParserRULE_lookup):
 		return visitor.VisitLookup(tree.Lookup())
 	case hasRule(tree, NsplParserRULE_cordonNode):
@@ -1064,6 +1067,7 @@ type IngestSourceVisitor[R any] interface {
 	VisitSyslogSource(ISyslogSourceContext) R
 	VisitJetStreamSource(IJetStreamSourceContext) R
 	VisitRedisStreamSource(IRedisStreamSourceContext) R
+	VisitPostgresSource(IPostgresSourceContext) R
 }
 
 // VisitIngestSource calls the method of the tree's alternative. The tree must have parsed without
@@ -1100,6 +1104,8 @@ func VisitIngestSource[R any](tree IIngestSourceContext, visitor IngestSourceVis
 		return visitor.VisitJetStreamSource(tree.JetStreamSource())
 	case hasRule(tree, NsplParserRULE_redisStreamSource):
 		return visitor.VisitRedisStreamSource(tree.RedisStreamSource())
+	case hasRule(tree, NsplParserRULE_postgresSource):
+		return visitor.VisitPostgresSource(tree.PostgresSource())
 	}
 	panic("nspl: incomplete ingestSource")
 }
@@ -1276,4 +1282,25 @@ func VisitAnySinkMode[R any](tree IAnySinkModeContext, visitor AnySinkModeVisito
 		return visitor.VisitSqsSinkMode(tree.SqsSinkMode())
 	}
 	panic("nspl: incomplete anySinkMode")
+}
+
+// LookupTargetVisitor has one method per alternative of the rule lookupTarget.
+type LookupTargetVisitor[R any] interface {
+	VisitPostgresLookup(IPostgresLookupContext) R
+	VisitRedisLookup(IRedisLookupContext) R
+	VisitHttpLookup(IHttpLookupContext) R
+}
+
+// VisitLookupTarget calls the method of the tree's alternative. The tree must have parsed without
+// errors.
+func VisitLookupTarget[R any](tree ILookupTargetContext, visitor LookupTargetVisitor[R]) R {
+	switch {
+	case hasRule(tree, NsplParserRULE_postgresLookup):
+		return visitor.VisitPostgresLookup(tree.PostgresLookup())
+	case hasRule(tree, NsplParserRULE_redisLookup):
+		return visitor.VisitRedisLookup(tree.RedisLookup())
+	case hasRule(tree, NsplParserRULE_httpLookup):
+		return visitor.VisitHttpLookup(tree.HttpLookup())
+	}
+	panic("nspl: incomplete lookupTarget")
 }

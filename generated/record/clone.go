@@ -362,6 +362,7 @@ func (v *Impact) Clone() *Impact {
 	c.Purged = append(v.Purged[:0:0], v.Purged...)
 	c.Refreshed = append(v.Refreshed[:0:0], v.Refreshed...)
 	c.Forced = append(v.Forced[:0:0], v.Forced...)
+	c.Recounted = append(v.Recounted[:0:0], v.Recounted...)
 	return &c
 }
 
@@ -953,6 +954,19 @@ func (v *Reset) Clone() *Reset {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *SourceRewind) Clone() *SourceRewind {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	if v.At != nil {
+		copied := *v.At
+		c.At = &copied
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *ScheduledNode) Clone() *ScheduledNode {
 	if v == nil {
 		return nil
@@ -965,6 +979,7 @@ func (v *ScheduledNode) Clone() *ScheduledNode {
 	for i := range c.Resets {
 		c.Resets[i] = *v.Resets[i].Clone()
 	}
+	c.Rewind = v.Rewind.Clone()
 	return &c
 }
 

@@ -508,6 +508,9 @@ func (v *Impact) WireSize() canonical.Size {
 	if len(v.Forced) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 14))
 	}
+	if len(v.Recounted) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 15))
+	}
 	return size
 }
 
@@ -635,6 +638,9 @@ func (v *ScheduledNode) WireSize() canonical.Size {
 	}
 	if len(v.Resets) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
+	if v.Rewind != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 7))
 	}
 	return size
 }

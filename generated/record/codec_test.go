@@ -186,7 +186,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Impact", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Impact(), canonical.SizeOf(1, 14), record.ImpactToWire, record.ImpactFromWire, (*record.Impact).Equal, (*record.Impact).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Impact(), canonical.SizeOf(1, 15), record.ImpactToWire, record.ImpactFromWire, (*record.Impact).Equal, (*record.Impact).Clone))
 	})
 	t.Run("Gate", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Gate(), canonical.SizeOf(0, 3), record.GateToWire, record.GateFromWire, (*record.Gate).Equal, (*record.Gate).Clone))
@@ -359,8 +359,11 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("Reset", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Reset(), canonical.SizeOf(2, 1), record.ResetToWire, record.ResetFromWire, (*record.Reset).Equal, (*record.Reset).Clone))
 	})
+	t.Run("SourceRewind", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.SourceRewind(), canonical.SizeOf(4, 0), record.SourceRewindToWire, record.SourceRewindFromWire, (*record.SourceRewind).Equal, (*record.SourceRewind).Clone))
+	})
 	t.Run("ScheduledNode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.ScheduledNode(), canonical.SizeOf(3, 6), record.ScheduledNodeToWire, record.ScheduledNodeFromWire, (*record.ScheduledNode).Equal, (*record.ScheduledNode).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.ScheduledNode(), canonical.SizeOf(3, 7), record.ScheduledNodeToWire, record.ScheduledNodeFromWire, (*record.ScheduledNode).Equal, (*record.ScheduledNode).Clone))
 	})
 	t.Run("DomainSchedule", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainSchedule]{

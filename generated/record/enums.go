@@ -73,10 +73,12 @@ const (
 	StepKindResource
 	// RESET WASM PROCESSOR STATE.
 	StepKindReset
+	// REWIND INGESTOR.
+	StepKindRewind
 )
 
 // stepKindTotal is the number of values of StepKind.
-const stepKindTotal = 5
+const stepKindTotal = 6
 
 var stepKindNames = [stepKindTotal]string{
 	"MODELS",
@@ -84,6 +86,7 @@ var stepKindNames = [stepKindTotal]string{
 	"LIFECYCLE",
 	"RESOURCE",
 	"RESET",
+	"REWIND",
 }
 var stepKindTexts = [stepKindTotal]string{
 	"model run",
@@ -91,6 +94,7 @@ var stepKindTexts = [stepKindTotal]string{
 	"lifecycle",
 	"resource",
 	"guest-state reset",
+	"rewind",
 }
 
 // Valid tells whether v is a declared value.

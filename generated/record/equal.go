@@ -401,7 +401,8 @@ func (a *Impact) Equal(b *Impact) bool {
 		equalModelKeyLists(a.Rebuilt, b.Rebuilt) &&
 		equalModelKeyLists(a.Purged, b.Purged) &&
 		equalModelKeyLists(a.Refreshed, b.Refreshed) &&
-		equalModelKeyLists(a.Forced, b.Forced)
+		equalModelKeyLists(a.Forced, b.Forced) &&
+		equalModelKeyLists(a.Recounted, b.Recounted)
 }
 
 // Equal compares all fields deeply.
@@ -947,6 +948,16 @@ func (a *Reset) Equal(b *Reset) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *SourceRewind) Equal(b *SourceRewind) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Number == b.Number &&
+		(a.At == nil) == (b.At == nil) && (a.At == nil || *a.At == *b.At) &&
+		a.StartVersion == b.StartVersion
+}
+
+// Equal compares all fields deeply.
 func (a *ScheduledNode) Equal(b *ScheduledNode) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -959,7 +970,8 @@ func (a *ScheduledNode) Equal(b *ScheduledNode) bool {
 		equalTextLists(a.Listeners, b.Listeners) &&
 		a.Failovers == b.Failovers &&
 		a.Recoveries == b.Recoveries &&
-		equalRecordResetLists(a.Resets, b.Resets)
+		equalRecordResetLists(a.Resets, b.Resets) &&
+		a.Rewind.Equal(b.Rewind)
 }
 
 // Equal compares all fields deeply.

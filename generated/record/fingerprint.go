@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "59f6055002a1f9d0a7713dc45c64760120061f2905095fde58763430fae69484"
+const Fingerprint = "3d4a71a043e17a9789c00dea7ddfac8aaafdebe5324d4bb03b8bd62f6e5f6029"
 
 // Released is the Fingerprint of the last release.
 const Released = "3451c421ecd817d9a22cc3d45570888150a43c5dd6274cf78a908e297e0d1b78"

@@ -544,6 +544,8 @@ type Impact struct {
 	Refreshed []model.Key
 	// Forced: Emitters that hand their rows to a successor instead of draining.
 	Forced []model.Key
+	// Recounted: Nodes that count or write the rows of a rewound ingestor again.
+	Recounted []model.Key
 }
 
 // Gate: A relay whose admission is closed, with what it covers (CP-100).
@@ -969,7 +971,7 @@ type Cordoning struct {
 }
 
 // Relocation: An effect that changes the schedule alone: that of RELOCATE, of each move of DRAIN
-// NODE, REBALANCE or a shutdown, and of a reset.
+// NODE, REBALANCE or a shutdown, and of a reset or a rewind.
 type Relocation struct {
 	// Domain: The domain.
 	Domain string
@@ -1035,7 +1037,7 @@ type UserImport struct {
 // DomainImport: Creates a stopped domain that only its RESTORE may change.
 type DomainImport struct {
 	// Domain: Without clock and nodes. The cluster revision rises above its archived one, by which
-	// resets of guests are numbered.
+	// resets and rewinds are numbered.
 	Domain Domain
 }
 
@@ -1118,6 +1120,16 @@ type Reset struct {
 	StartVersion uint64
 }
 
+// SourceRewind: One REWIND INGESTOR.
+type SourceRewind struct {
+	// Number: Grows with each, also across a DROP of the ingestor.
+	Number uint64
+	// At: UTC nanoseconds of TO; absent for all data.
+	At *int64
+	// StartVersion: That of the domain at the statement. A START AT with a higher one came later.
+	StartVersion uint64
+}
+
 // ScheduledNode: Where one node of the graph runs.
 type ScheduledNode struct {
 	// Key: The node.
@@ -1141,6 +1153,9 @@ type ScheduledNode struct {
 	// Resets: The latest resets of a WASM processor, in order. Whoever owns it carries out those that
 	// its state has not had.
 	Resets []Reset
+	// Rewind: The latest rewind of an ingestor. Whoever owns it carries it out, unless its offsets
+	// have had it.
+	Rewind *SourceRewind
 }
 
 // DomainSchedule: The committed schedule of a domain: the only durable definition from which

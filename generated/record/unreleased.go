@@ -9,6 +9,15 @@ import (
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v StepKind) Unreleased() string {
+	if v >= 5 {
+		return "StepKind." + v.String()
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Domain) Unreleased() string {
 	for i := range v.Nodes {
 		if name := v.Nodes[i].Unreleased(); name != "" {
@@ -133,6 +142,9 @@ func (v *TopologyEdge) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *Impact) Unreleased() string {
+	if name := v.Kind.Unreleased(); name != "" {
+		return name
+	}
 	for i := range v.Created {
 		if name := v.Created[i].Unreleased(); name != "" {
 			return name
@@ -187,6 +199,9 @@ func (v *Impact) Unreleased() string {
 		if name := v.Forced[i].Unreleased(); name != "" {
 			return name
 		}
+	}
+	if len(v.Recounted) > 0 {
+		return "Impact.Recounted"
 	}
 	return ""
 }
@@ -469,6 +484,9 @@ func (v *DomainCompletion) Unreleased() string {
 func (v *ScheduledNode) Unreleased() string {
 	if name := v.Key.Unreleased(); name != "" {
 		return name
+	}
+	if v.Rewind != nil {
+		return "ScheduledNode.Rewind"
 	}
 	return ""
 }

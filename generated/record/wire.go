@@ -942,7 +942,7 @@ func TopologyEdgeFromWire(d *canonical.Decoder, v *TopologyEdge) {
 
 // ImpactToWire fills the wire form of the record.
 func ImpactToWire(e *canonical.Encoder, v *Impact) {
-	e.Enum("kind", 0, uint8(v.Kind), 5)
+	e.Enum("kind", 0, uint8(v.Kind), 6)
 	e.Text("subject", 0, v.Subject)
 	if e.List("created", 1, len(v.Created), canonical.SizeOf(1, 1)) {
 		for i := 0; e.Element(i); i++ {
@@ -1005,11 +1005,16 @@ func ImpactToWire(e *canonical.Encoder, v *Impact) {
 			model.KeyToWire(e, &v.Forced[i])
 		}
 	}
+	if e.List("recounted", 14, len(v.Recounted), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Recounted[i])
+		}
+	}
 }
 
 // ImpactFromWire reads the wire form of the record.
 func ImpactFromWire(d *canonical.Decoder, v *Impact) {
-	v.Kind = StepKind(d.Enum("kind", 0, 5))
+	v.Kind = StepKind(d.Enum("kind", 0, 6))
 	v.Subject = d.Text("subject", 0)
 	if n := d.List("created", 1); n > 0 {
 		v.Created = make([]model.Key, n)
@@ -1082,6 +1087,12 @@ func ImpactFromWire(d *canonical.Decoder, v *Impact) {
 		v.Forced = make([]model.Key, n)
 		for i := 0; d.Element(i); i++ {
 			model.KeyFromWire(d, &v.Forced[i])
+		}
+	}
+	if n := d.List("recounted", 14); n > 0 {
+		v.Recounted = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Recounted[i])
 		}
 	}
 }
@@ -2226,6 +2237,25 @@ func ResetFromWire(d *canonical.Decoder, v *Reset) {
 	v.StartVersion = d.Uint64(8)
 }
 
+// SourceRewindToWire fills the wire form of the record.
+func SourceRewindToWire(e *canonical.Encoder, v *SourceRewind) {
+	e.Uint64(0, v.Number)
+	if v.At != nil {
+		e.Bool(64, true)
+		e.Int64(16, *v.At)
+	}
+	e.Uint64(24, v.StartVersion)
+}
+
+// SourceRewindFromWire reads the wire form of the record.
+func SourceRewindFromWire(d *canonical.Decoder, v *SourceRewind) {
+	v.Number = d.Uint64(0)
+	if d.Bool(64) {
+		v.At = new(d.Int64(16))
+	}
+	v.StartVersion = d.Uint64(24)
+}
+
 // ScheduledNodeToWire fills the wire form of the record.
 func ScheduledNodeToWire(e *canonical.Encoder, v *ScheduledNode) {
 	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
@@ -2243,6 +2273,10 @@ func ScheduledNodeToWire(e *canonical.Encoder, v *ScheduledNode) {
 		for i := 0; e.Element(i); i++ {
 			ResetToWire(e, &v.Resets[i])
 		}
+	}
+	if v.Rewind != nil && e.Enter("rewind", 6, canonical.SizeOf(4, 0)) {
+		SourceRewindToWire(e, v.Rewind)
+		e.Leave()
 	}
 }
 
@@ -2264,6 +2298,11 @@ func ScheduledNodeFromWire(d *canonical.Decoder, v *ScheduledNode) {
 		for i := 0; d.Element(i); i++ {
 			ResetFromWire(d, &v.Resets[i])
 		}
+	}
+	if d.Has(6) && d.Enter("rewind", 6) {
+		v.Rewind = new(SourceRewind)
+		SourceRewindFromWire(d, v.Rewind)
+		d.Leave()
 	}
 }
 

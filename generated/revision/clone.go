@@ -995,6 +995,15 @@ func (v *KafkaSource) Clone() *KafkaSource {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *PostgresSource) Clone() *PostgresSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *PrometheusSource) Clone() *PrometheusSource {
 	if v == nil {
 		return nil
@@ -1082,6 +1091,20 @@ func (v *Ingestor) Clone() *Ingestor {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
 	c.GeneralRoute = v.GeneralRoute.Clone()
+	c.Rewind = v.Rewind.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Rewind) Clone() *Rewind {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	if v.At != nil {
+		copied := *v.At
+		c.At = &copied
+	}
 	return &c
 }
 
@@ -1219,6 +1242,53 @@ func (v *Join) Clone() *Join {
 		copied := *v.MissingRelay
 		c.MissingRelay = &copied
 	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Lookup) Clone() *Lookup {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Target = CloneLookupTarget(v.Target)
+	c.Key = *v.Key.Clone()
+	c.KeyTypes = append(v.KeyTypes[:0:0], v.KeyTypes...)
+	for i := range c.KeyTypes {
+		c.KeyTypes[i] = *v.KeyTypes[i].Clone()
+	}
+	if v.MissingRelay != nil {
+		copied := *v.MissingRelay
+		c.MissingRelay = &copied
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *PostgresLookup) Clone() *PostgresLookup {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Columns = append(v.Columns[:0:0], v.Columns...)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RedisLookup) Clone() *RedisLookup {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HTTPLookup) Clone() *HTTPLookup {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -1756,6 +1826,8 @@ func CloneSource(value Source) Source {
 		return v.Clone()
 	case *PulsarSource:
 		return v.Clone()
+	case *PostgresSource:
+		return v.Clone()
 	}
 	return nil
 }
@@ -1782,6 +1854,21 @@ func CloneProcessorOperation(value ProcessorOperation) ProcessorOperation {
 	case *Inference:
 		return v.Clone()
 	case *Join:
+		return v.Clone()
+	case *Lookup:
+		return v.Clone()
+	}
+	return nil
+}
+
+// CloneLookupTarget copies a value of the union deeply; nil gives nil.
+func CloneLookupTarget(value LookupTarget) LookupTarget {
+	switch v := value.(type) {
+	case *PostgresLookup:
+		return v.Clone()
+	case *RedisLookup:
+		return v.Clone()
+	case *HTTPLookup:
 		return v.Clone()
 	}
 	return nil

@@ -296,6 +296,12 @@ func (v *Ingestor) WireSize() canonical.Size {
 	if v.GeneralRoute != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 7))
 	}
+	if v.TimestampMetadata {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	if v.Rewind != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 8))
+	}
 	return size
 }
 

@@ -302,6 +302,9 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("KafkaSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.KafkaSource(), canonical.SizeOf(2, 3), revision.KafkaSourceToWire, revision.KafkaSourceFromWire, (*revision.KafkaSource).Equal, (*revision.KafkaSource).Clone))
 	})
+	t.Run("PostgresSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.PostgresSource(), canonical.SizeOf(1, 2), revision.PostgresSourceToWire, revision.PostgresSourceFromWire, (*revision.PostgresSource).Equal, (*revision.PostgresSource).Clone))
+	})
 	t.Run("PrometheusSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.PrometheusSource(), canonical.SizeOf(2, 1), revision.PrometheusSourceToWire, revision.PrometheusSourceFromWire, (*revision.PrometheusSource).Equal, (*revision.PrometheusSource).Clone))
 	})
@@ -324,7 +327,10 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Quiesce(), canonical.SizeOf(3, 0), revision.QuiesceToWire, revision.QuiesceFromWire, (*revision.Quiesce).Equal, (*revision.Quiesce).Clone))
 	})
 	t.Run("Ingestor", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Ingestor(), canonical.SizeOf(2, 7), revision.IngestorToWire, revision.IngestorFromWire, (*revision.Ingestor).Equal, (*revision.Ingestor).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Ingestor(), canonical.SizeOf(2, 8), revision.IngestorToWire, revision.IngestorFromWire, (*revision.Ingestor).Equal, (*revision.Ingestor).Clone))
+	})
+	t.Run("Rewind", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Rewind(), canonical.SizeOf(4, 0), revision.RewindToWire, revision.RewindFromWire, (*revision.Rewind).Equal, (*revision.Rewind).Clone))
 	})
 	t.Run("Junction", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Junction(), canonical.SizeOf(0, 1), revision.JunctionToWire, revision.JunctionFromWire, (*revision.Junction).Equal, (*revision.Junction).Clone))
@@ -355,6 +361,18 @@ func TestRoundTrip(t *testing.T) {
 	})
 	t.Run("Join", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Join(), canonical.SizeOf(8, 4), revision.JoinToWire, revision.JoinFromWire, (*revision.Join).Equal, (*revision.Join).Clone))
+	})
+	t.Run("Lookup", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Lookup(), canonical.SizeOf(3, 3), revision.LookupToWire, revision.LookupFromWire, (*revision.Lookup).Equal, (*revision.Lookup).Clone))
+	})
+	t.Run("PostgresLookup", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.PostgresLookup(), canonical.SizeOf(1, 2), revision.PostgresLookupToWire, revision.PostgresLookupFromWire, (*revision.PostgresLookup).Equal, (*revision.PostgresLookup).Clone))
+	})
+	t.Run("RedisLookup", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.RedisLookup(), canonical.SizeOf(1, 0), revision.RedisLookupToWire, revision.RedisLookupFromWire, (*revision.RedisLookup).Equal, (*revision.RedisLookup).Clone))
+	})
+	t.Run("HTTPLookup", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.HTTPLookup(), canonical.SizeOf(2, 1), revision.HTTPLookupToWire, revision.HTTPLookupFromWire, (*revision.HTTPLookup).Equal, (*revision.HTTPLookup).Clone))
 	})
 	t.Run("Generator", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Generator(), canonical.SizeOf(1, 0), revision.GeneratorToWire, revision.GeneratorFromWire, (*revision.Generator).Equal, (*revision.Generator).Clone))
@@ -490,6 +508,9 @@ func TestRoundTrip(t *testing.T) {
 	})
 	t.Run("ProcessorOperation", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Union(revisiontest.ProcessorOperation(), revision.ProcessorOperationToWire, revision.ProcessorOperationFromWire, revision.EqualProcessorOperation, revision.CloneProcessorOperation))
+	})
+	t.Run("LookupTarget", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Union(revisiontest.LookupTarget(), revision.LookupTargetToWire, revision.LookupTargetFromWire, revision.EqualLookupTarget, revision.CloneLookupTarget))
 	})
 	t.Run("Sink", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Union(revisiontest.Sink(), revision.SinkToWire, revision.SinkFromWire, revision.EqualSink, revision.CloneSink))

@@ -958,6 +958,17 @@ func (a *KafkaSource) Equal(b *KafkaSource) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *PostgresSource) Equal(b *PostgresSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Publication == b.Publication &&
+		a.Slot == b.Slot &&
+		a.WithoutSnapshot == b.WithoutSnapshot
+}
+
+// Equal compares all fields deeply.
 func (a *PrometheusSource) Equal(b *PrometheusSource) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1038,7 +1049,19 @@ func (a *Ingestor) Equal(b *Ingestor) bool {
 		a.Filter.Equal(b.Filter) &&
 		equalRevisionRouteLists(a.Routes, b.Routes) &&
 		a.GeneralError == b.GeneralError &&
-		a.GeneralRoute.Equal(b.GeneralRoute)
+		a.GeneralRoute.Equal(b.GeneralRoute) &&
+		a.TimestampMetadata == b.TimestampMetadata &&
+		a.Rewind.Equal(b.Rewind)
+}
+
+// Equal compares all fields deeply.
+func (a *Rewind) Equal(b *Rewind) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Number == b.Number &&
+		(a.At == nil) == (b.At == nil) && (a.At == nil || *a.At == *b.At) &&
+		a.StartVersion == b.StartVersion
 }
 
 // Equal compares all fields deeply.
@@ -1157,6 +1180,50 @@ func (a *Join) Equal(b *Join) bool {
 		a.TTL == b.TTL &&
 		a.KeepsMissing == b.KeepsMissing &&
 		(a.MissingRelay == nil) == (b.MissingRelay == nil) && (a.MissingRelay == nil || *a.MissingRelay == *b.MissingRelay)
+}
+
+// Equal compares all fields deeply.
+func (a *Lookup) Equal(b *Lookup) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return EqualLookupTarget(a.Target, b.Target) &&
+		a.Key.Equal(&b.Key) &&
+		equalDatatypeTypeLists(a.KeyTypes, b.KeyTypes) &&
+		a.Codec == b.Codec &&
+		a.Cache == b.Cache &&
+		a.KeepsMissing == b.KeepsMissing &&
+		(a.MissingRelay == nil) == (b.MissingRelay == nil) && (a.MissingRelay == nil || *a.MissingRelay == *b.MissingRelay)
+}
+
+// Equal compares all fields deeply.
+func (a *PostgresLookup) Equal(b *PostgresLookup) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Table == b.Table &&
+		equalTextLists(a.Columns, b.Columns)
+}
+
+// Equal compares all fields deeply.
+func (a *RedisLookup) Equal(b *RedisLookup) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Hash == b.Hash
+}
+
+// Equal compares all fields deeply.
+func (a *HTTPLookup) Equal(b *HTTPLookup) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.MediaType == b.MediaType &&
+		a.Parallel == b.Parallel &&
+		a.Fixed == b.Fixed
 }
 
 // Equal compares all fields deeply.
@@ -1718,6 +1785,9 @@ func EqualSource(a, b Source) bool {
 	case *PulsarSource:
 		y, same := b.(*PulsarSource)
 		return same && x.Equal(y)
+	case *PostgresSource:
+		y, same := b.(*PostgresSource)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1754,6 +1824,25 @@ func EqualProcessorOperation(a, b ProcessorOperation) bool {
 		return same && x.Equal(y)
 	case *Join:
 		y, same := b.(*Join)
+		return same && x.Equal(y)
+	case *Lookup:
+		y, same := b.(*Lookup)
+		return same && x.Equal(y)
+	}
+	return a == nil && b == nil
+}
+
+// EqualLookupTarget compares two values of the union deeply; nil equals nil alone.
+func EqualLookupTarget(a, b LookupTarget) bool {
+	switch x := a.(type) {
+	case *PostgresLookup:
+		y, same := b.(*PostgresLookup)
+		return same && x.Equal(y)
+	case *RedisLookup:
+		y, same := b.(*RedisLookup)
+		return same && x.Equal(y)
+	case *HTTPLookup:
+		y, same := b.(*HTTPLookup)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

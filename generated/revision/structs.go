@@ -981,6 +981,18 @@ type KafkaSource struct {
 	Others []string
 }
 
+// PostgresSource: Changes of the tables of a PostgreSQL publication.
+type PostgresSource struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Publication: Publication.
+	Publication string
+	// Slot: Replication slot.
+	Slot string
+	// WithoutSnapshot: The rows that the tables already have are not read.
+	WithoutSnapshot bool
+}
+
 // PrometheusSource: Instant queries of a Prometheus server.
 type PrometheusSource struct {
 	// Client: Index in Clients.
@@ -1071,6 +1083,21 @@ type Ingestor struct {
 	GeneralError ErrorAction
 	// GeneralRoute: SEND for refused records; its construction reads ERROR as a refused record.
 	GeneralRoute *ErrorPolicy
+	// TimestampMetadata: TimestampColumn is a column of Metadata.
+	TimestampMetadata bool
+	// Rewind: The latest one that users have asked for.
+	Rewind *Rewind
+}
+
+// Rewind: One REWIND INGESTOR. The offsets of a source remember the number of the last one that
+// they have had.
+type Rewind struct {
+	// Number: Grows with each.
+	Number uint64
+	// At: UTC nanoseconds of TO; absent for all data.
+	At *int64
+	// StartVersion: That of the domain at the statement. A START AT with a higher one came later.
+	StartVersion uint64
 }
 
 // Junction: Processor plan of a junction.
@@ -1212,6 +1239,57 @@ type Join struct {
 	// MissingRelay: Relay of left rows without partner. Without it and KeepsMissing, they are
 	// dropped.
 	MissingRelay *uint32
+}
+
+// Lookup: Processor plan of a join whose right side is another system. Its routes read INPUT and
+// RIGHT.
+type Lookup struct {
+	// Target: What is asked.
+	Target LookupTarget
+	// Key: What a row asks for; reads INPUT.
+	Key Values
+	// KeyTypes: Types of the tuple.
+	KeyTypes []datatype.Type
+	// Codec: Index in Codecs. It decodes an answer as a row of RIGHT.
+	Codec uint32
+	// Cache: Nanoseconds for which an answer is used again; 0 for none.
+	Cache int64
+	// KeepsMissing: A row without answer goes to the routes, and every column of RIGHT is nullable
+	// there.
+	KeepsMissing bool
+	// MissingRelay: Relay of rows without answer. Without it and KeepsMissing, they are dropped.
+	MissingRelay *uint32
+}
+
+// PostgresLookup: Rows of a PostgreSQL table. The key has one value for each column.
+type PostgresLookup struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Table: Verbatim table.
+	Table string
+	// Columns: Verbatim columns.
+	Columns []string
+}
+
+// RedisLookup: Values of Redis. The key is one STRING.
+type RedisLookup struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Hash: The values are hashes instead of strings.
+	Hash bool
+}
+
+// HTTPLookup: Answers of an HTTP server. The key has the method, the path and any body, each a
+// STRING.
+type HTTPLookup struct {
+	// Client: Index in Clients.
+	Client uint32
+	// MediaType: Of the body; empty without one.
+	MediaType string
+	// Parallel: Requests in flight.
+	Parallel uint64
+	// Fixed: Method and path are constants, so no row can be at fault for them.
+	Fixed bool
 }
 
 // Generator: Plan of a generator, which has no inputs; its only dependency is the state that it

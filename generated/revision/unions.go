@@ -225,6 +225,7 @@ func (*JetStreamSource) isSource()   {}
 func (*RedisStreamSource) isSource() {}
 func (*SQSSource) isSource()         {}
 func (*PulsarSource) isSource()      {}
+func (*PostgresSource) isSource()    {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -245,6 +246,7 @@ type SourceVisitor[R any] interface {
 	VisitRedisStreamSource(*RedisStreamSource) R
 	VisitSQSSource(*SQSSource) R
 	VisitPulsarSource(*PulsarSource) R
+	VisitPostgresSource(*PostgresSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -282,6 +284,8 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitSQSSource(v)
 	case *PulsarSource:
 		return visitor.VisitPulsarSource(v)
+	case *PostgresSource:
+		return visitor.VisitPostgresSource(v)
 	}
 	panic("revision: nil Source")
 }
@@ -303,6 +307,7 @@ func (*Generator) isProcessorOperation()       {}
 func (*Guest) isProcessorOperation()           {}
 func (*Inference) isProcessorOperation()       {}
 func (*Join) isProcessorOperation()            {}
+func (*Lookup) isProcessorOperation()          {}
 
 // ProcessorOperationVisitor has one method per variant, so that a new variant fails to compile
 // until every visitor deals with it.
@@ -317,6 +322,7 @@ type ProcessorOperationVisitor[R any] interface {
 	VisitGuest(*Guest) R
 	VisitInference(*Inference) R
 	VisitJoin(*Join) R
+	VisitLookup(*Lookup) R
 }
 
 // VisitProcessorOperation calls the method of the value's variant; value must not be nil.
@@ -342,8 +348,42 @@ func VisitProcessorOperation[R any](value ProcessorOperation, visitor ProcessorO
 		return visitor.VisitInference(v)
 	case *Join:
 		return visitor.VisitJoin(v)
+	case *Lookup:
+		return visitor.VisitLookup(v)
 	}
 	panic("revision: nil ProcessorOperation")
+}
+
+// LookupTarget: The system that a lookup asks.
+//
+// It is sealed; its variants are pointers to the structs listed in its visitor.
+type LookupTarget interface {
+	isLookupTarget()
+}
+
+func (*PostgresLookup) isLookupTarget() {}
+func (*RedisLookup) isLookupTarget()    {}
+func (*HTTPLookup) isLookupTarget()     {}
+
+// LookupTargetVisitor has one method per variant, so that a new variant fails to compile until
+// every visitor deals with it.
+type LookupTargetVisitor[R any] interface {
+	VisitPostgresLookup(*PostgresLookup) R
+	VisitRedisLookup(*RedisLookup) R
+	VisitHTTPLookup(*HTTPLookup) R
+}
+
+// VisitLookupTarget calls the method of the value's variant; value must not be nil.
+func VisitLookupTarget[R any](value LookupTarget, visitor LookupTargetVisitor[R]) R {
+	switch v := value.(type) {
+	case *PostgresLookup:
+		return visitor.VisitPostgresLookup(v)
+	case *RedisLookup:
+		return visitor.VisitRedisLookup(v)
+	case *HTTPLookup:
+		return visitor.VisitHTTPLookup(v)
+	}
+	panic("revision: nil LookupTarget")
 }
 
 // Sink: Where an emitter's records go.

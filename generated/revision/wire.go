@@ -1857,6 +1857,22 @@ func KafkaSourceFromWire(d *canonical.Decoder, v *KafkaSource) {
 	v.Others = d.TextList("others", 2)
 }
 
+// PostgresSourceToWire fills the wire form of the record.
+func PostgresSourceToWire(e *canonical.Encoder, v *PostgresSource) {
+	e.Uint32(0, v.Client)
+	e.Text("publication", 0, v.Publication)
+	e.Text("slot", 1, v.Slot)
+	e.Bool(32, v.WithoutSnapshot)
+}
+
+// PostgresSourceFromWire reads the wire form of the record.
+func PostgresSourceFromWire(d *canonical.Decoder, v *PostgresSource) {
+	v.Client = d.Uint32(0)
+	v.Publication = d.Text("publication", 0)
+	v.Slot = d.Text("slot", 1)
+	v.WithoutSnapshot = d.Bool(32)
+}
+
 // PrometheusSourceToWire fills the wire form of the record.
 func PrometheusSourceToWire(e *canonical.Encoder, v *PrometheusSource) {
 	e.Uint32(0, v.Client)
@@ -1999,6 +2015,11 @@ func IngestorToWire(e *canonical.Encoder, v *Ingestor) {
 		ErrorPolicyToWire(e, v.GeneralRoute)
 		e.Leave()
 	}
+	e.Bool(33, v.TimestampMetadata)
+	if v.Rewind != nil && e.Enter("rewind", 7, canonical.SizeOf(4, 0)) {
+		RewindToWire(e, v.Rewind)
+		e.Leave()
+	}
 }
 
 // IngestorFromWire reads the wire form of the record.
@@ -2042,6 +2063,31 @@ func IngestorFromWire(d *canonical.Decoder, v *Ingestor) {
 		ErrorPolicyFromWire(d, v.GeneralRoute)
 		d.Leave()
 	}
+	v.TimestampMetadata = d.Bool(33)
+	if d.Has(7) && d.Enter("rewind", 7) {
+		v.Rewind = new(Rewind)
+		RewindFromWire(d, v.Rewind)
+		d.Leave()
+	}
+}
+
+// RewindToWire fills the wire form of the record.
+func RewindToWire(e *canonical.Encoder, v *Rewind) {
+	e.Uint64(0, v.Number)
+	if v.At != nil {
+		e.Bool(64, true)
+		e.Int64(16, *v.At)
+	}
+	e.Uint64(24, v.StartVersion)
+}
+
+// RewindFromWire reads the wire form of the record.
+func RewindFromWire(d *canonical.Decoder, v *Rewind) {
+	v.Number = d.Uint64(0)
+	if d.Bool(64) {
+		v.At = new(d.Int64(16))
+	}
+	v.StartVersion = d.Uint64(24)
 }
 
 // JunctionToWire fills the wire form of the record.
@@ -2341,6 +2387,96 @@ func JoinFromWire(d *canonical.Decoder, v *Join) {
 	if d.Bool(81) {
 		v.MissingRelay = new(d.Uint32(12))
 	}
+}
+
+// LookupToWire fills the wire form of the record.
+func LookupToWire(e *canonical.Encoder, v *Lookup) {
+	if e.Enter("target", 0, canonical.UnionSize()) {
+		LookupTargetToWire(e, v.Target)
+		e.Leave()
+	}
+	if e.Enter("key", 1, canonical.SizeOf(1, 2)) {
+		ValuesToWire(e, &v.Key)
+		e.Leave()
+	}
+	if e.List("key_types", 2, len(v.KeyTypes), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			datatype.TypeToWire(e, &v.KeyTypes[i])
+		}
+	}
+	e.Uint32(0, v.Codec)
+	e.Int64(8, v.Cache)
+	e.Bool(32, v.KeepsMissing)
+	if v.MissingRelay != nil {
+		e.Bool(33, true)
+		e.Uint32(16, *v.MissingRelay)
+	}
+}
+
+// LookupFromWire reads the wire form of the record.
+func LookupFromWire(d *canonical.Decoder, v *Lookup) {
+	if d.Enter("target", 0) {
+		v.Target = LookupTargetFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("key", 1) {
+		ValuesFromWire(d, &v.Key)
+		d.Leave()
+	}
+	if n := d.List("key_types", 2); n > 0 {
+		v.KeyTypes = make([]datatype.Type, n)
+		for i := 0; d.Element(i); i++ {
+			datatype.TypeFromWire(d, &v.KeyTypes[i])
+		}
+	}
+	v.Codec = d.Uint32(0)
+	v.Cache = d.Int64(8)
+	v.KeepsMissing = d.Bool(32)
+	if d.Bool(33) {
+		v.MissingRelay = new(d.Uint32(16))
+	}
+}
+
+// PostgresLookupToWire fills the wire form of the record.
+func PostgresLookupToWire(e *canonical.Encoder, v *PostgresLookup) {
+	e.Uint32(0, v.Client)
+	e.Text("table", 0, v.Table)
+	e.TextList("columns", 1, v.Columns)
+}
+
+// PostgresLookupFromWire reads the wire form of the record.
+func PostgresLookupFromWire(d *canonical.Decoder, v *PostgresLookup) {
+	v.Client = d.Uint32(0)
+	v.Table = d.Text("table", 0)
+	v.Columns = d.TextList("columns", 1)
+}
+
+// RedisLookupToWire fills the wire form of the record.
+func RedisLookupToWire(e *canonical.Encoder, v *RedisLookup) {
+	e.Uint32(0, v.Client)
+	e.Bool(32, v.Hash)
+}
+
+// RedisLookupFromWire reads the wire form of the record.
+func RedisLookupFromWire(d *canonical.Decoder, v *RedisLookup) {
+	v.Client = d.Uint32(0)
+	v.Hash = d.Bool(32)
+}
+
+// HTTPLookupToWire fills the wire form of the record.
+func HTTPLookupToWire(e *canonical.Encoder, v *HTTPLookup) {
+	e.Uint32(0, v.Client)
+	e.Text("media_type", 0, v.MediaType)
+	e.Uint64(8, v.Parallel)
+	e.Bool(32, v.Fixed)
+}
+
+// HTTPLookupFromWire reads the wire form of the record.
+func HTTPLookupFromWire(d *canonical.Decoder, v *HTTPLookup) {
+	v.Client = d.Uint32(0)
+	v.MediaType = d.Text("media_type", 0)
+	v.Parallel = d.Uint64(8)
+	v.Fixed = d.Bool(32)
 }
 
 // GeneratorToWire fills the wire form of the record.
@@ -3577,6 +3713,9 @@ func SourceToWire(e *canonical.Encoder, value Source) {
 	case *PulsarSource:
 		e.Variant(16, canonical.SizeOf(2, 2))
 		PulsarSourceToWire(e, v)
+	case *PostgresSource:
+		e.Variant(17, canonical.SizeOf(1, 2))
+		PostgresSourceToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -3584,7 +3723,7 @@ func SourceToWire(e *canonical.Encoder, value Source) {
 
 // SourceFromWire reads the wire form of the union.
 func SourceFromWire(d *canonical.Decoder) Source {
-	switch d.Variant(16) {
+	switch d.Variant(17) {
 	case 1:
 		v := new(EndpointSource)
 		EndpointSourceFromWire(d, v)
@@ -3649,6 +3788,10 @@ func SourceFromWire(d *canonical.Decoder) Source {
 		v := new(PulsarSource)
 		PulsarSourceFromWire(d, v)
 		return v
+	case 17:
+		v := new(PostgresSource)
+		PostgresSourceFromWire(d, v)
+		return v
 	}
 	return nil
 }
@@ -3686,6 +3829,9 @@ func ProcessorOperationToWire(e *canonical.Encoder, value ProcessorOperation) {
 	case *Join:
 		e.Variant(10, canonical.SizeOf(8, 4))
 		JoinToWire(e, v)
+	case *Lookup:
+		e.Variant(11, canonical.SizeOf(3, 3))
+		LookupToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -3693,7 +3839,7 @@ func ProcessorOperationToWire(e *canonical.Encoder, value ProcessorOperation) {
 
 // ProcessorOperationFromWire reads the wire form of the union.
 func ProcessorOperationFromWire(d *canonical.Decoder) ProcessorOperation {
-	switch d.Variant(10) {
+	switch d.Variant(11) {
 	case 1:
 		v := new(Junction)
 		JunctionFromWire(d, v)
@@ -3733,6 +3879,46 @@ func ProcessorOperationFromWire(d *canonical.Decoder) ProcessorOperation {
 	case 10:
 		v := new(Join)
 		JoinFromWire(d, v)
+		return v
+	case 11:
+		v := new(Lookup)
+		LookupFromWire(d, v)
+		return v
+	}
+	return nil
+}
+
+// LookupTargetToWire fills the wire form of the union.
+func LookupTargetToWire(e *canonical.Encoder, value LookupTarget) {
+	switch v := value.(type) {
+	case *PostgresLookup:
+		e.Variant(1, canonical.SizeOf(1, 2))
+		PostgresLookupToWire(e, v)
+	case *RedisLookup:
+		e.Variant(2, canonical.SizeOf(1, 0))
+		RedisLookupToWire(e, v)
+	case *HTTPLookup:
+		e.Variant(3, canonical.SizeOf(2, 1))
+		HTTPLookupToWire(e, v)
+	default:
+		e.Missing()
+	}
+}
+
+// LookupTargetFromWire reads the wire form of the union.
+func LookupTargetFromWire(d *canonical.Decoder) LookupTarget {
+	switch d.Variant(3) {
+	case 1:
+		v := new(PostgresLookup)
+		PostgresLookupFromWire(d, v)
+		return v
+	case 2:
+		v := new(RedisLookup)
+		RedisLookupFromWire(d, v)
+		return v
+	case 3:
+		v := new(HTTPLookup)
+		HTTPLookupFromWire(d, v)
 		return v
 	}
 	return nil

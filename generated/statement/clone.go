@@ -1244,6 +1244,25 @@ func (v *ShowErrors) Clone() *ShowErrors {
 	return &c
 }
 
+// Clone copies the record deeply; nil gives nil.
+func (v *RewindPoint) Clone() *RewindPoint {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RewindIngestor) Clone() *RewindIngestor {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.To = v.To.Clone()
+	return &c
+}
+
 // CloneWrittenMode copies a value of the union deeply; nil gives nil.
 func CloneWrittenMode(value WrittenMode) WrittenMode {
 	switch v := value.(type) {
@@ -1505,6 +1524,8 @@ func CloneStatement(value Statement) Statement {
 	case *ShowTraffic:
 		return v.Clone()
 	case *ShowErrors:
+		return v.Clone()
+	case *RewindIngestor:
 		return v.Clone()
 	}
 	return nil

@@ -398,6 +398,12 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("ShowErrors", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowErrors(), canonical.SizeOf(1, 0), statement.ShowErrorsToWire, statement.ShowErrorsFromWire, (*statement.ShowErrors).Equal, (*statement.ShowErrors).Clone))
 	})
+	t.Run("RewindPoint", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.RewindPoint(), canonical.SizeOf(1, 1), statement.RewindPointToWire, statement.RewindPointFromWire, (*statement.RewindPoint).Equal, (*statement.RewindPoint).Clone))
+	})
+	t.Run("RewindIngestor", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.RewindIngestor(), canonical.SizeOf(0, 2), statement.RewindIngestorToWire, statement.RewindIngestorFromWire, (*statement.RewindIngestor).Equal, (*statement.RewindIngestor).Clone))
+	})
 	t.Run("WrittenMode", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Union(statementtest.WrittenMode(), statement.WrittenModeToWire, statement.WrittenModeFromWire, statement.EqualWrittenMode, statement.CloneWrittenMode))
 	})

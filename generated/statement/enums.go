@@ -254,10 +254,12 @@ const (
 	EntityNatsStream
 	// A source that reads a Redis stream.
 	EntityRedisStream
+	// A source that captures the changes of PostgreSQL.
+	EntityPostgresPublication
 )
 
 // entityTotal is the number of values of Entity.
-const entityTotal = 18
+const entityTotal = 19
 
 var entityNames = [entityTotal]string{
 	"NONE",
@@ -278,6 +280,7 @@ var entityNames = [entityTotal]string{
 	"CLIENT",
 	"NATS_STREAM",
 	"REDIS_STREAM",
+	"POSTGRES_PUBLICATION",
 }
 var entityTexts = [entityTotal]string{
 	"NONE",
@@ -298,6 +301,7 @@ var entityTexts = [entityTotal]string{
 	"CLIENT",
 	"NATS STREAM",
 	"REDIS STREAM",
+	"POSTGRES PUBLICATION",
 }
 
 // Valid tells whether v is a declared value.

@@ -1132,6 +1132,24 @@ func (a *ShowErrors) Equal(b *ShowErrors) bool {
 	return a.Format == b.Format
 }
 
+// Equal compares all fields deeply.
+func (a *RewindPoint) Equal(b *RewindPoint) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Text == b.Text &&
+		a.Instant == b.Instant
+}
+
+// Equal compares all fields deeply.
+func (a *RewindIngestor) Equal(b *RewindIngestor) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.To.Equal(b.To)
+}
+
 // EqualWrittenMode compares two values of the union deeply; nil equals nil alone.
 func EqualWrittenMode(a, b WrittenMode) bool {
 	switch x := a.(type) {
@@ -1512,6 +1530,9 @@ func EqualStatement(a, b Statement) bool {
 		return same && x.Equal(y)
 	case *ShowErrors:
 		y, same := b.(*ShowErrors)
+		return same && x.Equal(y)
+	case *RewindIngestor:
+		y, same := b.(*RewindIngestor)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "bdaec21a045a0e3425f64f020b5ffab3ed98f3d99fb679bbdab20442b48eb6e9"
+const Fingerprint = "f5e9422e483663e8f72c0b06da9ac0fc7bf22dd7d0070050cb01e14f581ebb28"

@@ -3015,3 +3015,55 @@ func (s *ShowErrors) BesideTransaction() bool {
 func (s *ShowErrors) Subject() (kind, name string) {
 	return "", ""
 }
+
+// RewindPoint: Where a source begins again.
+type RewindPoint struct {
+	// Text: The written RFC 3339 instant.
+	Text string
+	// Instant: Nanoseconds since 1970 UTC.
+	Instant int64
+}
+
+// RewindIngestor: Makes an ingestor read its data again.
+type RewindIngestor struct {
+	// Name: The ingestor.
+	Name string
+	// To: All of its data when absent.
+	To *RewindPoint
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *RewindIngestor) Class() Class {
+	return ClassEffect
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *RewindIngestor) NeedsDomain() bool {
+	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *RewindIngestor) NeedsRight() Right {
+	return RightChange
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *RewindIngestor) Form() string {
+	return "REWIND INGESTOR"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *RewindIngestor) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *RewindIngestor) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *RewindIngestor) Subject() (kind, name string) {
+	return "INGESTOR", s.Name
+}

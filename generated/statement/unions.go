@@ -378,6 +378,7 @@ func (*DescribeRebalance) isStatement()   {}
 func (*ShowGraph) isStatement()           {}
 func (*ShowTraffic) isStatement()         {}
 func (*ShowErrors) isStatement()          {}
+func (*RewindIngestor) isStatement()      {}
 
 // StatementVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -440,6 +441,7 @@ type StatementVisitor[R any] interface {
 	VisitShowGraph(*ShowGraph) R
 	VisitShowTraffic(*ShowTraffic) R
 	VisitShowErrors(*ShowErrors) R
+	VisitRewindIngestor(*RewindIngestor) R
 }
 
 // VisitStatement calls the method of the value's variant; value must not be nil.
@@ -561,6 +563,8 @@ func VisitStatement[R any](value Statement, visitor StatementVisitor[R]) R {
 		return visitor.VisitShowTraffic(v)
 	case *ShowErrors:
 		return visitor.VisitShowErrors(v)
+	case *RewindIngestor:
+		return visitor.VisitRewindIngestor(v)
 	}
 	panic("statement: nil Statement")
 }
@@ -616,6 +620,7 @@ func (*StopDomain) isEffectStatement()     {}
 func (*CreateResource) isEffectStatement() {}
 func (*ResetState) isEffectStatement()     {}
 func (*DropResource) isEffectStatement()   {}
+func (*RewindIngestor) isEffectStatement() {}
 
 // EffectStatementVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -626,6 +631,7 @@ type EffectStatementVisitor[R any] interface {
 	VisitCreateResource(*CreateResource) R
 	VisitResetState(*ResetState) R
 	VisitDropResource(*DropResource) R
+	VisitRewindIngestor(*RewindIngestor) R
 }
 
 // VisitEffectStatement calls the method of the value's variant; value must not be nil.
@@ -643,6 +649,8 @@ func VisitEffectStatement[R any](value EffectStatement, visitor EffectStatementV
 		return visitor.VisitResetState(v)
 	case *DropResource:
 		return visitor.VisitDropResource(v)
+	case *RewindIngestor:
+		return visitor.VisitRewindIngestor(v)
 	}
 	panic("statement: nil EffectStatement")
 }
@@ -1077,5 +1085,6 @@ func All() []Statement {
 		&ShowGraph{},
 		&ShowTraffic{},
 		&ShowErrors{},
+		&RewindIngestor{},
 	}
 }

@@ -6,6 +6,15 @@ import "nervix/generated/model"
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v Entity) Unreleased() string {
+	if v >= 18 {
+		return "Entity." + v.String()
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *SetSource) Unreleased() string {
 	if name := model.UnreleasedSource(v.Source); name != "" {
 		return name
@@ -18,7 +27,19 @@ func (v *SetSource) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *SetTimestamp) Unreleased() string {
+	if name := model.UnreleasedTimestamp(v.Timestamp); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *CreateModel) Unreleased() string {
+	if name := v.Entity.Unreleased(); name != "" {
+		return name
+	}
 	if name := model.UnreleasedModel(v.Model); name != "" {
 		return name
 	}
@@ -47,6 +68,9 @@ func (v *Abbreviation) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *AlterModel) Unreleased() string {
+	if name := v.Entity.Unreleased(); name != "" {
+		return name
+	}
 	if name := v.Key.Unreleased(); name != "" {
 		return name
 	}
@@ -61,6 +85,9 @@ func (v *AlterModel) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *DropModel) Unreleased() string {
+	if name := v.Entity.Unreleased(); name != "" {
+		return name
+	}
 	if name := v.Key.Unreleased(); name != "" {
 		return name
 	}
@@ -90,6 +117,9 @@ func (v *StartDomain) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *ShowCreate) Unreleased() string {
+	if name := v.Entity.Unreleased(); name != "" {
+		return name
+	}
 	if name := v.Key.Unreleased(); name != "" {
 		return name
 	}
@@ -99,6 +129,9 @@ func (v *ShowCreate) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *DescribeModel) Unreleased() string {
+	if name := v.Entity.Unreleased(); name != "" {
+		return name
+	}
 	if name := v.Key.Unreleased(); name != "" {
 		return name
 	}
@@ -178,6 +211,8 @@ func UnreleasedOperation(v Operation) string {
 	switch v := v.(type) {
 	case *SetSource:
 		return v.Unreleased()
+	case *SetTimestamp:
+		return v.Unreleased()
 	}
 	return ""
 }
@@ -204,6 +239,8 @@ func UnreleasedStatement(v Statement) string {
 		return v.Unreleased()
 	case *Relocate:
 		return v.Unreleased()
+	case *RewindIngestor:
+		return "REWIND INGESTOR"
 	}
 	return ""
 }

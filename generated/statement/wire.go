@@ -836,7 +836,7 @@ func RenameModelFromWire(d *canonical.Decoder, v *RenameModel) {
 // CreateModelToWire fills the wire form of the record.
 func CreateModelToWire(e *canonical.Encoder, v *CreateModel) {
 	e.Bool(0, v.IfNotExists)
-	e.Enum("entity", 2, uint8(v.Entity), 18)
+	e.Enum("entity", 2, uint8(v.Entity), 19)
 	if e.Enter("model", 0, canonical.UnionSize()) {
 		model.ModelToWire(e, v.Model)
 		e.Leave()
@@ -852,7 +852,7 @@ func CreateModelToWire(e *canonical.Encoder, v *CreateModel) {
 // CreateModelFromWire reads the wire form of the record.
 func CreateModelFromWire(d *canonical.Decoder, v *CreateModel) {
 	v.IfNotExists = d.Bool(0)
-	v.Entity = Entity(d.Enum("entity", 2, 18))
+	v.Entity = Entity(d.Enum("entity", 2, 19))
 	if d.Enter("model", 0) {
 		v.Model = model.ModelFromWire(d)
 		d.Leave()
@@ -937,7 +937,7 @@ func OpenEncodingFromWire(d *canonical.Decoder, v *OpenEncoding) {
 
 // AlterModelToWire fills the wire form of the record.
 func AlterModelToWire(e *canonical.Encoder, v *AlterModel) {
-	e.Enum("entity", 0, uint8(v.Entity), 18)
+	e.Enum("entity", 0, uint8(v.Entity), 19)
 	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
 		model.KeyToWire(e, &v.Key)
 		e.Leave()
@@ -952,7 +952,7 @@ func AlterModelToWire(e *canonical.Encoder, v *AlterModel) {
 
 // AlterModelFromWire reads the wire form of the record.
 func AlterModelFromWire(d *canonical.Decoder, v *AlterModel) {
-	v.Entity = Entity(d.Enum("entity", 0, 18))
+	v.Entity = Entity(d.Enum("entity", 0, 19))
 	if d.Enter("key", 0) {
 		model.KeyFromWire(d, &v.Key)
 		d.Leave()
@@ -968,7 +968,7 @@ func AlterModelFromWire(d *canonical.Decoder, v *AlterModel) {
 
 // DropModelToWire fills the wire form of the record.
 func DropModelToWire(e *canonical.Encoder, v *DropModel) {
-	e.Enum("entity", 0, uint8(v.Entity), 18)
+	e.Enum("entity", 0, uint8(v.Entity), 19)
 	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
 		model.KeyToWire(e, &v.Key)
 		e.Leave()
@@ -978,7 +978,7 @@ func DropModelToWire(e *canonical.Encoder, v *DropModel) {
 
 // DropModelFromWire reads the wire form of the record.
 func DropModelFromWire(d *canonical.Decoder, v *DropModel) {
-	v.Entity = Entity(d.Enum("entity", 0, 18))
+	v.Entity = Entity(d.Enum("entity", 0, 19))
 	if d.Enter("key", 0) {
 		model.KeyFromWire(d, &v.Key)
 		d.Leave()
@@ -1198,7 +1198,7 @@ func ResetStateFromWire(d *canonical.Decoder, v *ResetState) {
 
 // ShowCreateToWire fills the wire form of the record.
 func ShowCreateToWire(e *canonical.Encoder, v *ShowCreate) {
-	e.Enum("entity", 0, uint8(v.Entity), 18)
+	e.Enum("entity", 0, uint8(v.Entity), 19)
 	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
 		model.KeyToWire(e, &v.Key)
 		e.Leave()
@@ -1207,7 +1207,7 @@ func ShowCreateToWire(e *canonical.Encoder, v *ShowCreate) {
 
 // ShowCreateFromWire reads the wire form of the record.
 func ShowCreateFromWire(d *canonical.Decoder, v *ShowCreate) {
-	v.Entity = Entity(d.Enum("entity", 0, 18))
+	v.Entity = Entity(d.Enum("entity", 0, 19))
 	if d.Enter("key", 0) {
 		model.KeyFromWire(d, &v.Key)
 		d.Leave()
@@ -1260,7 +1260,7 @@ func DescribeDomainFromWire(d *canonical.Decoder, v *DescribeDomain) {}
 
 // DescribeModelToWire fills the wire form of the record.
 func DescribeModelToWire(e *canonical.Encoder, v *DescribeModel) {
-	e.Enum("entity", 0, uint8(v.Entity), 18)
+	e.Enum("entity", 0, uint8(v.Entity), 19)
 	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
 		model.KeyToWire(e, &v.Key)
 		e.Leave()
@@ -1275,7 +1275,7 @@ func DescribeModelToWire(e *canonical.Encoder, v *DescribeModel) {
 
 // DescribeModelFromWire reads the wire form of the record.
 func DescribeModelFromWire(d *canonical.Decoder, v *DescribeModel) {
-	v.Entity = Entity(d.Enum("entity", 0, 18))
+	v.Entity = Entity(d.Enum("entity", 0, 19))
 	if d.Enter("key", 0) {
 		model.KeyFromWire(d, &v.Key)
 		d.Leave()
@@ -1890,6 +1890,37 @@ func ShowErrorsToWire(e *canonical.Encoder, v *ShowErrors) {
 // ShowErrorsFromWire reads the wire form of the record.
 func ShowErrorsFromWire(d *canonical.Decoder, v *ShowErrors) {
 	v.Format = Format(d.Enum("format", 0, 2))
+}
+
+// RewindPointToWire fills the wire form of the record.
+func RewindPointToWire(e *canonical.Encoder, v *RewindPoint) {
+	e.Text("text", 0, v.Text)
+	e.Int64(0, v.Instant)
+}
+
+// RewindPointFromWire reads the wire form of the record.
+func RewindPointFromWire(d *canonical.Decoder, v *RewindPoint) {
+	v.Text = d.Text("text", 0)
+	v.Instant = d.Int64(0)
+}
+
+// RewindIngestorToWire fills the wire form of the record.
+func RewindIngestorToWire(e *canonical.Encoder, v *RewindIngestor) {
+	e.Text("name", 0, v.Name)
+	if v.To != nil && e.Enter("to", 1, canonical.SizeOf(1, 1)) {
+		RewindPointToWire(e, v.To)
+		e.Leave()
+	}
+}
+
+// RewindIngestorFromWire reads the wire form of the record.
+func RewindIngestorFromWire(d *canonical.Decoder, v *RewindIngestor) {
+	v.Name = d.Text("name", 0)
+	if d.Has(1) && d.Enter("to", 1) {
+		v.To = new(RewindPoint)
+		RewindPointFromWire(d, v.To)
+		d.Leave()
+	}
 }
 
 // WrittenModeToWire fills the wire form of the union.
@@ -2541,6 +2572,9 @@ func StatementToWire(e *canonical.Encoder, value Statement) {
 	case *ShowErrors:
 		e.Variant(58, canonical.SizeOf(1, 0))
 		ShowErrorsToWire(e, v)
+	case *RewindIngestor:
+		e.Variant(59, canonical.SizeOf(0, 2))
+		RewindIngestorToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -2548,7 +2582,7 @@ func StatementToWire(e *canonical.Encoder, value Statement) {
 
 // StatementFromWire reads the wire form of the union.
 func StatementFromWire(d *canonical.Decoder) Statement {
-	switch d.Variant(58) {
+	switch d.Variant(59) {
 	case 1:
 		v := new(CreateModel)
 		CreateModelFromWire(d, v)
@@ -2780,6 +2814,10 @@ func StatementFromWire(d *canonical.Decoder) Statement {
 	case 58:
 		v := new(ShowErrors)
 		ShowErrorsFromWire(d, v)
+		return v
+	case 59:
+		v := new(RewindIngestor)
+		RewindIngestorFromWire(d, v)
 		return v
 	}
 	return nil

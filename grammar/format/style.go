@@ -136,6 +136,11 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_createCorrelator:   {words: []int{nspl.NsplParserLEFT, nspl.NsplParserRIGHT, nspl.NsplParserCORRELATE, nspl.NsplParserMATCH, nspl.NsplParserON}},
 		nspl.NsplParserRULE_createJoin:         {words: []int{nspl.NsplParserFROM, nspl.NsplParserWITH, nspl.NsplParserON}},
 		nspl.NsplParserRULE_joinMatch:          {clause: true, group: true},
+		nspl.NsplParserRULE_postgresLookup:     {group: true, tight: true, words: []int{nspl.NsplParserKEY}},
+		nspl.NsplParserRULE_httpLookup:         {group: true, words: []int{nspl.NsplParserPATH}},
+		nspl.NsplParserRULE_requestBody:        {clause: true},
+		nspl.NsplParserRULE_requestLimit:       {clause: true},
+		nspl.NsplParserRULE_cache:              {clause: true},
 		nspl.NsplParserRULE_deleteWhen:         {clause: true},
 		nspl.NsplParserRULE_createInferencer:   {words: []int{nspl.NsplParserFROM, nspl.NsplParserUSING, nspl.NsplParserINPUTS, nspl.NsplParserOUTPUT}},
 		nspl.NsplParserRULE_tensorDeclaration:  {tight: true},
@@ -210,7 +215,7 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_natsSink, nspl.NsplParserRULE_pulsarSink, nspl.NsplParserRULE_rabbitmqSink,
 		nspl.NsplParserRULE_redisSink, nspl.NsplParserRULE_mqttSink, nspl.NsplParserRULE_zeromqSink,
 		nspl.NsplParserRULE_sentrySink, nspl.NsplParserRULE_syslogSink,
-		nspl.NsplParserRULE_jetStreamSource, nspl.NsplParserRULE_redisStreamSource, nspl.NsplParserRULE_redisStreamSink,
+		nspl.NsplParserRULE_jetStreamSource, nspl.NsplParserRULE_redisStreamSource, nspl.NsplParserRULE_redisStreamSink, nspl.NsplParserRULE_postgresSource,
 	} {
 		all[rule] = style{words: []int{nspl.NsplParserMODE}}
 	}

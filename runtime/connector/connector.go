@@ -145,6 +145,8 @@ type SourceConfig struct {
 	// Clock is that of the domain and Origin where its sources begin; nil without a START AT.
 	Clock  clock.Clock
 	Origin *revision.SourceOrigin
+	// Rewound is the last REWIND INGESTOR; its number is 0 without one. It is due while that of the saved offsets is lower.
+	Rewound revision.Rewind
 	// Offsets keeps the positions that belong to the domain.
 	Offsets OffsetStore
 	// Sessions are those of all sources of the domain on this node; nil where nothing is remembered.

@@ -65,6 +65,7 @@ enums:
       - {name: drop, doc: It goes.}
       - {name: start, doc: The domain starts.}
       - {name: stop, doc: The domain stops.}
+      - {name: rewind, doc: An ingestor reads its data again.}
 objects:
   - name: Key
     doc: Names a definition. Two of different kinds may have one name.
@@ -92,7 +93,7 @@ objects:
       - {name: on_quiesce, type: "?OnQuiesce", omit: true, doc: Of an ingestor.}
       - {name: emit_each, type: string, omit: true, doc: "The interval of a window processor with EMIT EACH, whose retained rows are its groups."}
       - {name: latest_by, type: "[]string", omit: true, doc: "The key of a window processor with LATEST BY, which retains the newest row of each key instead."}
-      - {name: match, type: string, omit: true, doc: "Of a join: LATEST, ASOF or WITHIN."}
+      - {name: match, type: string, omit: true, doc: "Of a join: LATEST, ASOF, WITHIN or LOOKUP."}
       - {name: schema, type: string, omit: true, doc: Of a relay.}
       - {name: capacity, type: u64, omit: true, doc: "Of a relay: the batches that each consumer may queue for each concrete branch."}
       - {name: materialized, type: bool, omit: true, doc: The relay keeps its latest rows.}
@@ -463,6 +464,7 @@ objects:
       - {name: state_reset, go: Purged, type: "[]Key", doc: Those whose state ends.}
       - {name: https_listener_refresh, go: Refreshed, type: "[]Key", doc: The vhosts that get other certificates.}
       - {name: forced, type: "[]Key", omit: true, doc: The emitters that are replaced without a drain.}
+      - {name: counted_again, go: Recounted, type: "[]Key", omit: true, doc: The steps that count or write the rows of a rewound ingestor again.}
   - name: Fault
     doc: A failure of a transaction.
     fields:

@@ -106,7 +106,7 @@ clients:
   - type: HTTP
     groups: [request, timeout, tls]
     settings:
-      - {name: endpoint, url: true, query: true, required: true, doc: "Polled URL of a source, origin of a sink."}
+      - {name: endpoint, url: true, query: true, required: true, doc: "Polled URL of a source, origin of a sink or a lookup."}
       - {name: method, only: ingestor, doc: "Method of a poll. Without it, GET, or POST where there is a body."}
       - {name: body, kind: verbatim, only: ingestor, credential: true, doc: "Body of a poll. It is JSON, unless headers has a Content-Type."}
       - {name: batch_format, kind: choice, choices: [lines, array], only: emitter, default: lines, doc: "Body of a BATCH: lines of JSON, or a JSON array."}

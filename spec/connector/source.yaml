@@ -45,6 +45,18 @@ sources:
     metadata: [{name: topic, type: STRING}, {name: partition, type: I32}, {name: offset, type: I64}, {name: key, type: STRING, nullable: true}, {name: timestamp, type: DATETIME, nullable: true}, {name: tombstone, type: BOOL}, {name: key_base64, type: STRING, nullable: true}]
     codec: true
     placed: true
+  - variant: PostgresSource
+    name: POSTGRES
+    owns_offsets: "true"
+    doc: The rows and changes of the tables of a PostgreSQL publication.
+    clients: [{field: Client, type: POSTGRES}]
+    names: [{field: Publication, clause: PUBLICATION}, {field: Slot, clause: SLOT}]
+    entities: [POSTGRES_PUBLICATION]
+    mode: {field: Mode, offered: [ACK SEQUENTIAL, ACK PARALLEL]}
+    quiesce: [SUSPEND]
+    metadata: [{name: table, type: STRING}, {name: operation, type: STRING}, {name: deleted, type: BOOL}, {name: offset, type: I64}, {name: timestamp, type: DATETIME}]
+    codec: true
+    placed: true
   - variant: PulsarSource
     name: PULSAR
     backlog: true

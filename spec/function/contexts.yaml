@@ -62,6 +62,7 @@ contexts:
   - {name: JoinSet, text: SET, doc: "SET of a join's route.", scopes: {bare: Working, message: Working, input: Input, right: Right, output: Built, branch: Branch}}
   - {name: JoinWhere, text: WHERE, doc: "WHERE of a join's route.", scopes: {bare: Finished, message: Finished, input: Input, right: Right, output: Finished, branch: Branch}}
   - {name: LatestDelete, text: DELETE WHEN, doc: "DELETE WHEN behind LATEST BY.", scopes: {bare: Input, input: Input}}
+  - {name: LookupKey, text: the key of a lookup, doc: "KEY, HASH, METHOD, PATH and BODY of a join that asks another system.", scopes: {bare: Input, input: Input}}
 sets:
   - {name: everywhere, except: [Invoke]}
   - {name: not_in_defaults, except: [Invoke, StateDefault]}

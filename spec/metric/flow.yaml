@@ -13,7 +13,7 @@ families:
   - {name: message_errors_total, type: counter, label_set: MessageError, doc: "Records that met their message error policy"}
   - {name: ingest_errors_total, type: counter, label_set: IngestError, doc: "Failures of an ingestor that are not tied to one record's route"}
   - {name: ingestor_held, type: gauge, label_set: Hold, doc: "1 while a pause keeps records out of the ingestor"}
-  - {name: connection_ready, type: gauge, label_set: Target, doc: "1 while an ingestor or emitter is connected to its external system"}
+  - {name: connection_ready, type: gauge, label_set: Target, doc: "1 while an ingestor, emitter or lookup is connected to its external system"}
   - {name: connection_failures_total, type: counter, label_set: Target, doc: "Times a connection to an external system was found unusable, retries included"}
   - {name: ack_pending, type: watched, label_set: Domain, doc: "Groups of source records that wait for an outcome"}
   - {name: ack_outcomes_total, type: counter, label_set: DomainOutcome, doc: "Outcomes of source records; a group of a source without acknowledgement counts once"}
@@ -24,6 +24,9 @@ families:
   - {name: missing_rows_total, type: counter, label_set: Target, doc: "Left rows of a join that went to ON MISSING"}
   - {name: join_buffer_bytes, type: gauge, label_set: Target, doc: "Bytes of the rows that a join stores, without the newest row of each key of its table"}
   - {name: join_waiting_rows, type: gauge, label_set: Awaited, doc: "Left rows that a join stores, by the source that it waits for"}
+  - {name: lookup_keys_total, type: counter, label_set: Target, doc: "Keys that a join has asked another system for, and got an answer"}
+  - {name: lookup_cache_hits_total, type: counter, label_set: Target, doc: "Keys that a join has found in its cache"}
+  - {name: retained_wal_bytes, type: gauge, label_set: Target, doc: "Bytes of WAL that PostgreSQL keeps for the slot of an ingestor"}
   - {name: retained_rows_discarded_total, type: counter, label_set: Loss, doc: "Rows that windows, joins, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them"}
   - {name: guest_callbacks_total, type: counter, label_set: Target, doc: "Batches, timers and flushes that the guest of a WASM processor was called for"}
   - {name: guest_seconds_total, type: counter, label_set: Target, doc: "Time in those callbacks, with the starts, loads and saves that they needed"}

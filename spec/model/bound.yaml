@@ -8,6 +8,7 @@ bounds:
   - {name: Count, subject: a count, most: 9223372036854775807, doc: "CAPACITY, PARALLEL MAX, MAX BATCH, and the MESSAGES and LIMIT of a window. Nothing is allocated in advance."}
   - {name: Instances, subject: INSTANCES, most: 1024, doc: Each instance of a source has its own goroutine and its own subscription or connections.}
   - {name: Partitions, subject: PARTITIONS, most: 1024, doc: Each partition of a step has its own goroutine and its own saved state.}
+  - {name: Requests, subject: PARALLEL MAX of a lookup, most: 1024, doc: Each request in flight has its own goroutine and its own connection.}
   - {name: Elements, subject: the number of elements, most: 2097152, doc: "An ARRAY with all its dimensions multiplied, or an axis of a tensor. A null ARRAY takes as much memory as any other."}
   - {name: Buckets, subject: the buckets of a histogram, most: 65536, doc: Every window of every branch holds them.}
   - {name: Overlap, subject: the ALIGNED windows that cover one row, most: 100000, doc: "WIDTH divided by STEP. A single row is emitted in so many windows."}
@@ -19,4 +20,4 @@ bounds:
   - {name: SinkQuality, subject: QOS of a sink, most: 2, doc: The highest level of MQTT.}
   - {name: Places, subject: the places of DECIMAL, most: 18, doc: An I64 has no more digits.}
   - {name: Compared, subject: a number that is only compared, doc: "VERSION, RANK, OPERATION, MAX FUEL and MAX INSTANCES of a branch."}
-  - {name: Value, subject: a literal, doc: "Numbers in expressions and the instant of START AT."}
+  - {name: Value, subject: a literal, doc: "Numbers in expressions and the instants of START AT and REWIND."}

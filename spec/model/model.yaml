@@ -223,4 +223,4 @@ unions:
   - {name: Flush, doc: When a route's buffered rows leave., variants: [FlushImmediate, FlushEach]}
   - {name: MessageError, doc: What happens to a failed row., variants: [IgnoreError, LogError, SendError]}
   - {name: StatePolicy, doc: What happens while a materialized relay has no state., variants: [RequiredSkip, RequiredWait, DefaultState]}
-  - {name: Model, doc: A declared entity of a domain., variants: [Schema, WireJSONSchema, WireCBORSchema, WireAVROSchema, Codec, Client, Vhost, Endpoint, SignalingProtocol, Branch, Relay, HashMap, UDF, Ingestor, Reingestor, Generator, Junction, Deduplicator, Reorderer, WindowProcessor, Correlator, Inferencer, WASMProcessor, Emitter, Placement, Join]}
+  - {name: Model, doc: A declared entity of a domain., variants: [Schema, WireJSONSchema, WireCBORSchema, WireAVROSchema, Codec, Client, Vhost, Endpoint, SignalingProtocol, Branch, Relay, HashMap, UDF, Ingestor, Reingestor, Generator, Junction, Deduplicator, Reorderer, WindowProcessor, Correlator, Inferencer, WASMProcessor, Emitter, Placement, Join, LookupJoin]}

@@ -184,6 +184,39 @@ structs:
       - {name: Missing, type: "?TimeoutAction", quiesce: ENTITY_PAUSE, aspect: missing rows, doc: "ON MISSING; absent for NULL, which gives the routes a partner of nulls."}
       - {name: Branching, type: Branching, quiesce: ENTITY_PAUSE, aspect: branching, doc: Branch of all inputs and outputs.}
       - {name: Routes, type: "[]Route", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
+  - name: PostgresLookup
+    doc: WITH POSTGRES, the row of a table or view.
+    fields:
+      - {name: Client, type: string, ref: CLIENT, role: client, doc: A POSTGRES client.}
+      - {name: Table, type: string, pattern: external, doc: Verbatim table.}
+      - {name: Key, type: "[]ColumnValue", min: 1, doc: Columns in written order.}
+  - name: RedisLookup
+    doc: WITH REDIS, the value of a key.
+    fields:
+      - {name: Client, type: string, ref: CLIENT, role: client, doc: A REDIS client.}
+      - {name: Hash, type: bool, doc: HASH instead of KEY.}
+      - {name: Key, type: Expression, doc: Key of a row.}
+  - name: HTTPLookup
+    doc: WITH HTTP, the answer to a request.
+    fields:
+      - {name: Client, type: string, ref: CLIENT, role: client, doc: An HTTP client.}
+      - {name: Method, type: Expression, doc: Method of a row.}
+      - {name: Path, type: Expression, doc: Path of a row.}
+      - {name: Body, type: "?Expression", doc: Body of a row; none when absent.}
+      - {name: Parallel, type: u64, bound: Requests, min: 1, doc: Requests in flight.}
+  - name: LookupJoin
+    kind: JOIN
+    doc: Gives each row the answer of another system to its key.
+    fields:
+      - {name: Name, type: string, key: true, doc: Name in the domain.}
+      - {name: Detached, type: bool, quiesce: ENTITY_PAUSE, aspect: attachment, doc: DETACHED instead of ATTACHED.}
+      - {name: Left, type: JoinSide, quiesce: NESTED, aspect: inputs, otherwise: ENTITY_PAUSE, doc: FROM.}
+      - {name: Target, type: LookupTarget, quiesce: ENTITY_PAUSE, aspect: lookup, doc: WITH.}
+      - {name: Codec, type: string, ref: CODEC, role: codec, quiesce: ENTITY_PAUSE, aspect: codec, doc: Decodes an answer as the right row.}
+      - {name: Cache, type: "?Duration", quiesce: ENTITY_PAUSE, aspect: cache, doc: How long an answer is used again; never when absent.}
+      - {name: Missing, type: "?TimeoutAction", quiesce: ENTITY_PAUSE, aspect: missing rows, doc: "ON MISSING; absent for NULL, which gives the routes a partner of nulls."}
+      - {name: Branching, type: Branching, quiesce: ENTITY_PAUSE, aspect: branching, doc: Branch of all inputs and outputs.}
+      - {name: Routes, type: "[]Route", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
   - name: TensorDimension
     doc: One axis of a tensor.
     fields:
@@ -242,3 +275,4 @@ structs:
 unions:
   - {name: TimeoutAction, doc: What happens to a row without partner., variants: [TimeoutDrop, TimeoutSend]}
   - {name: JoinMatch, doc: MATCH of a join., variants: [MatchLatest, MatchAsof, MatchWithin]}
+  - {name: LookupTarget, doc: What a join asks for its right side., variants: [PostgresLookup, RedisLookup, HTTPLookup]}

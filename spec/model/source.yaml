@@ -80,6 +80,14 @@ structs:
       - {name: Field, type: string, pattern: external, doc: The field of an entry that holds the payload.}
       - {name: Instances, type: u64, bound: Instances, min: 1, doc: Consumers of the group.}
       - {name: Mode, type: SourceMode, only: [AckSequential, AckParallel, NoAckParallel], doc: "ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL."}
+  - name: PostgresSource
+    doc: FROM POSTGRES, the changes of the tables of a publication.
+    fields:
+      - {name: Client, type: string, ref: CLIENT, role: client, doc: A POSTGRES client.}
+      - {name: Publication, type: string, pattern: external, doc: Verbatim publication.}
+      - {name: Slot, type: string, pattern: external, doc: Verbatim replication slot.}
+      - {name: WithoutSnapshot, type: bool, doc: The rows that the tables already have are not read.}
+      - {name: Mode, type: SourceMode, only: [AckSequential, AckParallel], doc: ACK SEQUENTIAL or ACK PARALLEL.}
   - name: PrometheusSource
     doc: FROM PROMETHEUS, a query.
     fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A PROMETHEUS client.}, {name: Query, type: string, doc: Verbatim query.}, {name: Every, type: Duration, doc: Time between queries.}]
@@ -151,7 +159,7 @@ structs:
     fields: []
   - name: TimestampAt
     doc: TIMESTAMP AT a DATETIME field.
-    fields: [{name: Field, type: string, pattern: name, doc: The field.}]
+    fields: [{name: Field, type: string, pattern: name, doc: The field.}, {name: Metadata, type: bool, doc: It is a field of the metadata of the source.}]
   - name: BranchAssignment
     doc: One key assignment of BRANCHED BY … SET.
     fields: [{name: Scope, type: Scope, only: [BARE, BRANCH], doc: BARE or BRANCH as written.}, {name: Target, type: string, pattern: ident, doc: The key field.}, {name: Value, type: Expression, doc: The value.}]
@@ -204,6 +212,6 @@ structs:
       - {name: Routes, type: "[]SetRoute", min: 1, quiesce: ENTITY_PAUSE, aspect: routes, doc: At least one.}
 unions:
   - {name: SourceMode, doc: How a source delivers and acknowledges., variants: [AckSequential, AckParallel, NoAckSequential, NoAckParallel]}
-  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, HTTPSource, PrometheusSource, PulsarSource, RabbitMQSource, SQSSource, RedisSource, MQTTSource, ZeroMQSource, WebsocketsSource, SyslogSource, ClientSource, JetStreamSource, RedisStreamSource]}
+  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, HTTPSource, PrometheusSource, PulsarSource, RabbitMQSource, SQSSource, RedisSource, MQTTSource, ZeroMQSource, WebsocketsSource, SyslogSource, ClientSource, JetStreamSource, RedisStreamSource, PostgresSource]}
   - {name: Quiesce, doc: What the external source meets during a hold., variants: [QuiesceSuspend, QuiesceBuffer, QuiesceDrop, QuiesceReject]}
   - {name: Timestamp, doc: Event time of an ingestor., variants: [TimestampNow, TimestampAt]}

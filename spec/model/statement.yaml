@@ -48,6 +48,7 @@ enums:
       - {name: CLIENT, doc: A client source.}
       - {name: NATS_STREAM, text: NATS STREAM, doc: A JetStream source.}
       - {name: REDIS_STREAM, text: REDIS STREAM, doc: A source that reads a Redis stream.}
+      - {name: POSTGRES_PUBLICATION, text: POSTGRES PUBLICATION, doc: A source that captures the changes of PostgreSQL.}
   - name: BackupMode
     doc: What a backup leaves out or does not stop for.
     values: [{name: FULL, doc: Models and state in one cut.}, {name: WITHOUT_STATE, text: WITHOUT STATE, doc: Models only.}, {name: WITHOUT_PAUSE, text: WITHOUT PAUSE, doc: State without a common cut.}]
@@ -149,8 +150,10 @@ structs:
   - {name: ShowGraph, doc: Shows the committed parts of the selected domain and what connects them., form: SHOW GRAPH, class: READ, right: READ, leaves: NOTHING, needs_domain: true, beside_transaction: true, fields: [{name: Format, type: Format, doc: Form of the answer.}]}
   - {name: ShowTraffic, doc: Shows what its parts have done and what holds them up., form: SHOW TRAFFIC, class: READ, right: READ, leaves: NOTHING, needs_domain: true, beside_transaction: true, fields: [{name: Format, type: Format, doc: Form of the answer.}]}
   - {name: ShowErrors, doc: Lists its latest failures., form: SHOW ERRORS, class: READ, right: READ, leaves: NOTHING, needs_domain: true, beside_transaction: true, fields: [{name: Format, type: Format, doc: Form of the answer.}]}
+  - {name: RewindPoint, doc: Where a source begins again., fields: [{name: Text, type: string, doc: The written RFC 3339 instant.}, {name: Instant, type: i64, bound: Value, doc: Nanoseconds since 1970 UTC.}]}
+  - {name: RewindIngestor, doc: Makes an ingestor read its data again., form: REWIND INGESTOR, class: EFFECT, right: CHANGE, leaves: NOTHING, subject: Name, subject_kind: INGESTOR, needs_domain: true, fields: [{name: Name, type: string, pattern: name, doc: The ingestor.}, {name: To, type: "?RewindPoint", doc: All of its data when absent.}]}
 unions:
   - {name: ResetScope, doc: Whose state a reset discards., variants: [ResetUnbranched, ResetAll, ResetBranch]}
   - name: Statement
     doc: One NSPL statement.
-    variants: [CreateModel, AlterModel, DropModel, RebindResource, CreateDomain, AlterDomain, CreateUser, StartDomain, StopDomain, CreateResource, UploadResource, ResetState, ShowCreate, ShowState, ShowClusterStatus, ShowPlacements, ShowUDFs, ShowTransactions, DescribeDomain, DescribeModel, DescribeResource, DescribeTransaction, DescribeRelocation, Lookup, CordonNode, UncordonNode, DrainNode, DropNode, Relocate, Begin, Commit, Revert, AttachTransaction, CreateSubscription, DeleteSubscription, UseDomain, ListDomains, Backup, Restore, DescribeBackup, AlterUser, DropUser, GrantRight, RevokeRight, CreateToken, DropToken, ShowUsers, ShowGrants, ShowTokens, ShowModels, ShowCreateDomain, DropDomain, DropResource, Rebalance, DescribeRebalance, ShowGraph, ShowTraffic, ShowErrors]
+    variants: [CreateModel, AlterModel, DropModel, RebindResource, CreateDomain, AlterDomain, CreateUser, StartDomain, StopDomain, CreateResource, UploadResource, ResetState, ShowCreate, ShowState, ShowClusterStatus, ShowPlacements, ShowUDFs, ShowTransactions, DescribeDomain, DescribeModel, DescribeResource, DescribeTransaction, DescribeRelocation, Lookup, CordonNode, UncordonNode, DrainNode, DropNode, Relocate, Begin, Commit, Revert, AttachTransaction, CreateSubscription, DeleteSubscription, UseDomain, ListDomains, Backup, Restore, DescribeBackup, AlterUser, DropUser, GrantRight, RevokeRight, CreateToken, DropToken, ShowUsers, ShowGrants, ShowTokens, ShowModels, ShowCreateDomain, DropDomain, DropResource, Rebalance, DescribeRebalance, ShowGraph, ShowTraffic, ShowErrors, RewindIngestor]

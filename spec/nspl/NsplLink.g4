@@ -21,7 +21,7 @@ decoding
 placedField : freshField nervixType fieldOption* ( fieldPlace fieldOption* )? ;
 decodedField : freshField nervixType fieldOption* ;
 fieldOption : OPTIONAL | SENSITIVE | AS fieldEncoding ;
-timestamp : TIMESTAMP ( NOW | AT field ) ;
+timestamp : TIMESTAMP ( NOW | AT ( METADATA '.' )? field ) ;
 
 ingestSource
     : kafkaSource
@@ -39,6 +39,7 @@ ingestSource
     | syslogSource
     | jetStreamSource
     | redisStreamSource
+    | postgresSource
     ;
 kafkaSource : KAFKA clientRef TOPIC externalName ( ',' externalName )* OFFSET BY kafkaOffset instances? tombstoneRule? ( MODE logMode )? ;
 tombstoneRule : ON TOMBSTONE ( SKIP_WORD | KEEP | FAIL ) ;
@@ -62,6 +63,7 @@ jetStreamSource
     : NATS JETSTREAM clientRef STREAM externalName CONSUMER externalName ( SUBJECT externalName )? instances? ( MODE logMode )?
     ;
 redisStreamSource : REDIS STREAM clientRef KEY externalName GROUP externalName payloadField? instances? ( MODE logMode )? ;
+postgresSource : POSTGRES clientRef PUBLICATION externalName SLOT externalName ( WITHOUT SNAPSHOT )? ( MODE queueMode )? ;
 payloadField : FIELD externalName ;
 mqttSource
     : MQTT clientRef TOPIC externalName instances?
@@ -98,6 +100,7 @@ ingestorEntity
     | REDIS ( CHANNEL | STREAM )
     | NATS ( SUBJECT | STREAM )
     | PROMETHEUS QUERY
+    | POSTGRES PUBLICATION
     | ZEROMQ SOCKET
     | HTTP ( POLL | ENDPOINT )
     | WEBSOCKETS ( ENDPOINT | CONNECTION )
@@ -118,6 +121,8 @@ ingestorOperation
     | SET GENERAL ERROR ( IGNORE | LOG | generalRoute )
     | SET QUIESCE quiesceMode
     ;
+
+rewindIngestor : REWIND INGESTOR ingestorRef ( TO instant )? ;
 
 createEmitter
     : EMITTER freshName FROM inputs perPartition? stateDependency* TO emitTarget flush? messageError? generalError?

@@ -82,7 +82,8 @@ createCorrelator
 timeoutAction : DROP | SEND TO relayRef ;
 
 createJoin
-    : JOIN freshName FROM inputs WITH inputs ON expr joinMatch ON MISSING ( NULL | timeoutAction ) branching? route+
+    : JOIN freshName FROM inputs WITH ( inputs ON expr joinMatch | lookupTarget decoding cache? )
+      ON MISSING ( NULL | timeoutAction ) branching? route+
     ;
 joinMatch
     : MATCH
@@ -92,6 +93,13 @@ joinMatch
     ;
 maxLag : MAX LAG duration ;
 idle : IDLE duration ;
+lookupTarget : postgresLookup | redisLookup | httpLookup ;
+postgresLookup : POSTGRES clientRef TABLE externalName KEY '{' valueItem ( ',' valueItem )* ','? '}' ;
+redisLookup : REDIS clientRef ( KEY | HASH ) expr ;
+httpLookup : HTTP clientRef method? PATH expr requestBody? requestLimit? ;
+requestBody : BODY expr ;
+requestLimit : PARALLEL MAX count ;
+cache : CACHE duration ;
 
 createInferencer
     : INFERENCER freshName FROM inputs filter? USING resourceBinding FILE QUOTED

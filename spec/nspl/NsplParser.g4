@@ -32,6 +32,7 @@ statement
     | uploadResource
     | rebindResource
     | resetWasm
+    | rewindIngestor
     | lookup
     | cordonNode
     | uncordonNode

@@ -1,7 +1,7 @@
 # What a clause becomes when it is left out. The text is read by the rule of the grammar, as if it stood there.
 # A released default never changes: `apply` would find every file that relies on it changed.
 defaults:
-  - {name: SourceMode, rule: logMode, text: ACK PARALLEL, without: "`MODE` of a Kafka, Pulsar, JetStream, Redis stream or MQTT source, and otherwise that of a RabbitMQ or SQS source. With an `ACK` mode, MQTT also gets `SESSION PERSISTENT QOS 1`"}
+  - {name: SourceMode, rule: logMode, text: ACK PARALLEL, without: "`MODE` of a Kafka, Pulsar, JetStream, Redis stream, PostgreSQL or MQTT source, and otherwise that of a RabbitMQ or SQS source. With an `ACK` mode, MQTT also gets `SESSION PERSISTENT QOS 1`"}
   - {name: EndpointMode, rule: endpointMode, text: ACK PARALLEL, without: "`MODE` of an endpoint"}
   - {name: QueueMode, rule: ackSequential, text: ACK SEQUENTIAL, without: "`MODE` of a RabbitMQ or SQS source, if its ingestor already reads a queue in this mode or a node is not upgraded yet"}
   - {name: SinkMode, rule: brokerMode, text: ACK PARALLEL, without: "`MODE` of a Kafka, Pulsar, RabbitMQ or Redis stream sink"}
@@ -28,6 +28,8 @@ defaults:
   - {name: PayloadField, rule: payloadField, text: FIELD data, without: "`FIELD` of a Redis stream"}
   - {name: ParquetCompression, rule: compression, text: COMPRESSION SNAPPY, without: "`COMPRESSION` of `TO PARQUET`"}
   - {name: LinesCompression, rule: compression, text: COMPRESSION GZIP, without: "`COMPRESSION` of `TO LINES`"}
-  - {name: Method, rule: method, text: METHOD 'POST', without: "`METHOD`"}
+  - {name: Method, rule: method, text: METHOD 'POST', without: "`METHOD` of an emitter, and of a lookup with `BODY`"}
+  - {name: LookupMethod, rule: method, text: METHOD 'GET', without: "`METHOD` of a lookup without `BODY`"}
+  - {name: RequestLimit, rule: requestLimit, text: PARALLEL MAX 16, without: "`PARALLEL MAX` of a lookup"}
   - {name: MessageError, rule: messageError, text: ON MESSAGE ERROR LOG, without: "`ON MESSAGE ERROR`"}
   - {name: GeneralError, rule: generalError, text: ON GENERAL ERROR LOG, without: "`ON GENERAL ERROR`"}

@@ -6,5 +6,5 @@ rules: [
   ingestorOperation, reingestorOperation, emitterOperation, nodeOperation, inputOperation, processorOperation,
   deduplicatorOperation, reordererOperation, generatorOperation,
   createCodec, placementPolicy, resetWasm, statePolicy, messageError, primary,
-  ingestSource, logMode, quiesceMode, emitTarget, codecSink, rowSink, anySinkMode,
+  ingestSource, logMode, quiesceMode, emitTarget, codecSink, rowSink, anySinkMode, lookupTarget,
 ]

@@ -341,6 +341,9 @@ structs:
   - name: KafkaSource
     doc: Kafka topic.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}, {name: ConsumerGroup, type: "?string", doc: Group that keeps the offsets; absent when the domain owns them.}, {name: Instances, type: u64, doc: Consumers.}, {name: Tombstones, type: Tombstones, doc: The rule for records without a value.}, {name: Others, type: "[]string", doc: "Further topics. In any of them, and in Topic, a star stands for any characters."}]
+  - name: PostgresSource
+    doc: Changes of the tables of a PostgreSQL publication.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Publication, type: string, doc: Publication.}, {name: Slot, type: string, doc: Replication slot.}, {name: WithoutSnapshot, type: bool, doc: The rows that the tables already have are not read.}]
   - name: PrometheusSource
     doc: Instant queries of a Prometheus server.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Query, type: string, doc: PromQL.}, {name: Every, type: i64, doc: Nanoseconds of domain time from one query to the next.}]
@@ -381,6 +384,14 @@ structs:
       - {name: Routes, type: "[]Route", doc: Ordered routes.}
       - {name: GeneralError, type: ErrorAction, doc: Source failures.}
       - {name: GeneralRoute, type: "?ErrorPolicy", doc: SEND for refused records; its construction reads ERROR as a refused record.}
+      - {name: TimestampMetadata, type: bool, doc: TimestampColumn is a column of Metadata.}
+      - {name: Rewind, type: "?Rewind", doc: The latest one that users have asked for.}
+  - name: Rewind
+    doc: One REWIND INGESTOR. The offsets of a source remember the number of the last one that they have had.
+    fields:
+      - {name: Number, type: u64, doc: Grows with each.}
+      - {name: At, type: "?i64", doc: "UTC nanoseconds of TO; absent for all data."}
+      - {name: StartVersion, type: u64, doc: That of the domain at the statement. A START AT with a higher one came later.}
   - name: Junction
     doc: Processor plan of a junction.
     fields: [{name: Unnest, type: "[]u32", doc: "Columns of the input that hold lists. The routes read one row for each element, in which the elements stand for the lists."}]
@@ -451,6 +462,29 @@ structs:
       - {name: TTL, type: i64, doc: Age from which a version matches nothing; 0 for none.}
       - {name: KeepsMissing, type: bool, doc: "A left row without partner goes to the routes, and every column of RIGHT is nullable there."}
       - {name: MissingRelay, type: "?u32", doc: "Relay of left rows without partner. Without it and KeepsMissing, they are dropped."}
+  - name: Lookup
+    doc: Processor plan of a join whose right side is another system. Its routes read INPUT and RIGHT.
+    fields:
+      - {name: Target, type: LookupTarget, doc: What is asked.}
+      - {name: Key, type: Values, doc: What a row asks for; reads INPUT.}
+      - {name: KeyTypes, type: "[]datatype.Type", doc: Types of the tuple.}
+      - {name: Codec, type: u32, doc: Index in Codecs. It decodes an answer as a row of RIGHT.}
+      - {name: Cache, type: i64, doc: Nanoseconds for which an answer is used again; 0 for none.}
+      - {name: KeepsMissing, type: bool, doc: "A row without answer goes to the routes, and every column of RIGHT is nullable there."}
+      - {name: MissingRelay, type: "?u32", doc: "Relay of rows without answer. Without it and KeepsMissing, they are dropped."}
+  - name: PostgresLookup
+    doc: Rows of a PostgreSQL table. The key has one value for each column.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Table, type: string, doc: Verbatim table.}, {name: Columns, type: "[]string", doc: Verbatim columns.}]
+  - name: RedisLookup
+    doc: Values of Redis. The key is one STRING.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Hash, type: bool, doc: The values are hashes instead of strings.}]
+  - name: HTTPLookup
+    doc: Answers of an HTTP server. The key has the method, the path and any body, each a STRING.
+    fields:
+      - {name: Client, type: u32, doc: Index in Clients.}
+      - {name: MediaType, type: string, doc: Of the body; empty without one.}
+      - {name: Parallel, type: u64, doc: Requests in flight.}
+      - {name: Fixed, type: bool, doc: "Method and path are constants, so no row can be at fault for them."}
   - name: Generator
     doc: Plan of a generator, which has no inputs; its only dependency is the state that it reads.
     fields: [{name: Interval, type: i64, doc: Nanoseconds of domain time between rounds.}]
@@ -630,7 +664,8 @@ structs:
       - {name: Resumes, type: u64, doc: How many of the latest STARTs in a row have kept the materialized rows.}
 unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire, TextWire]}
-  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource, ZeroMQSource, JetStreamSource, RedisStreamSource, SQSSource, PulsarSource]}
-  - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference, Join]}
+  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource, ZeroMQSource, JetStreamSource, RedisStreamSource, SQSSource, PulsarSource, PostgresSource]}
+  - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference, Join, Lookup]}
+  - {name: LookupTarget, doc: The system that a lookup asks., variants: [PostgresLookup, RedisLookup, HTTPLookup]}
   - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink, RabbitMQSink, SentrySink, SyslogSink, MongoDBSink, ClickhouseSink, IcebergSink, ParquetSink, LinesSink, ZeroMQSink, RedisStreamSink, SQSSink, PulsarSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

@@ -18,6 +18,29 @@ structs:
       - {name: Partitions, type: "[]PartitionOffset", doc: "Every partition of the log, ascending."}
       - {name: Cursor, type: string, doc: That of a poll. Its Topic names the client and the parameter.}
       - {name: Others, type: "[]Offsets", doc: Those of the further topics of the source.}
+      - {name: Rewind, type: u64, doc: Number of the last REWIND INGESTOR that they have had; 0 for none.}
+      - {name: Capture, type: "?Capture", doc: The position in the changes of a database. Its Topic names the slot.}
+  - name: Capture
+    doc: How far the changes of a PostgreSQL database are settled.
+    fields:
+      - {name: System, type: u64, doc: The system identifier of the server.}
+      - {name: Timeline, type: u32, doc: That of the server.}
+      - {name: Publication, type: string, doc: The one whose changes were counted.}
+      - {name: Position, type: u64, doc: Every transaction that commits before this place in the WAL is settled.}
+      - {name: Changes, type: u64, doc: The settled changes of the transaction that commits at Position.}
+      - {name: First, type: i64, doc: The offset at which the count began. It names the log.}
+      - {name: Next, type: i64, doc: The offset of the next record.}
+      - {name: Asked, type: u64, doc: The end of the WAL when the snapshot or the REWIND was asked for. Earlier changes that cannot be read are skipped.}
+      - {name: Tables, type: "[]CapturedTable", doc: Those of the publication; none without a snapshot.}
+  - name: CapturedTable
+    doc: The snapshot of one table.
+    fields:
+      - {name: OID, type: u32, doc: That of the table.}
+      - {name: Member, type: u32, doc: The OID of its entry in the publication; 0 without one of its own.}
+      - {name: Done, type: bool, doc: All its rows are settled.}
+      - {name: Key, type: string, doc: The columns and types that After and Last belong to.}
+      - {name: After, type: "[]string", doc: The key of the last settled row; empty before the first.}
+      - {name: Last, type: "[]string", doc: The highest key when the snapshot began; empty before that.}
   - name: Sessions
     doc: What the sources of a domain on one node have left at brokers, which cannot be asked for it.
     fields:

@@ -476,6 +476,14 @@ structs:
       - {name: LeftTime, type: "?i64", doc: The earliest one of a partition that has one.}
       - {name: RightTime, type: "?i64", doc: Likewise.}
       - {name: WaitsFor, type: "[]string", doc: The ingestors that the stored left rows wait for.}
+      - {name: Lookup, type: "?LookupReading", doc: Of a join that asks another system.}
+  - name: LookupReading
+    doc: What a join has asked another system, and what it keeps of the answers.
+    fields:
+      - {name: Asked, type: u64, doc: Keys that got an answer.}
+      - {name: Hits, type: u64, doc: Keys that were found in the cache.}
+      - {name: CacheKeys, type: u64, doc: Keys in the cache.}
+      - {name: CacheBytes, type: u64, doc: Its bytes.}
   - name: Wait
     doc: A batch that waits for its admission on another node, or for room on this one.
     fields:

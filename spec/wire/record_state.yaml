@@ -19,6 +19,7 @@ enums:
       - {name: LIFECYCLE, text: lifecycle, doc: START or STOP.}
       - {name: RESOURCE, text: resource, doc: CREATE RESOURCE or DROP RESOURCE.}
       - {name: RESET, text: guest-state reset, doc: RESET WASM PROCESSOR STATE.}
+      - {name: REWIND, text: rewind, doc: REWIND INGESTOR.}
   - name: EdgeKind
     doc: What passes along an edge of a reported topology.
     values:
@@ -315,6 +316,7 @@ structs:
       - {name: Purged, type: "[]model.Key", doc: Nodes whose state starts empty.}
       - {name: Refreshed, type: "[]model.Key", doc: Virtual hosts for which the HTTPS listener presents another version.}
       - {name: Forced, type: "[]model.Key", doc: Emitters that hand their rows to a successor instead of draining.}
+      - {name: Recounted, type: "[]model.Key", doc: Nodes that count or write the rows of a rewound ingestor again.}
   - name: Gate
     doc: "A relay whose admission is closed, with what it covers (CP-100)."
     fields:
@@ -562,7 +564,7 @@ structs:
       - {name: Node, type: string, doc: The cluster node.}
       - {name: Cordoned, type: bool, doc: Whether it gets no new owners from now on.}
   - name: Relocation
-    doc: "An effect that changes the schedule alone: that of RELOCATE, of each move of DRAIN NODE, REBALANCE or a shutdown, and of a reset."
+    doc: "An effect that changes the schedule alone: that of RELOCATE, of each move of DRAIN NODE, REBALANCE or a shutdown, and of a reset or a rewind."
     fields:
       - {name: Domain, type: string, doc: The domain.}
       - {name: Base, type: u64, doc: Revision of the domain that it was planned against.}
@@ -600,7 +602,7 @@ structs:
   - name: DomainImport
     doc: Creates a stopped domain that only its RESTORE may change.
     fields:
-      - {name: Domain, type: Domain, doc: "Without clock and nodes. The cluster revision rises above its archived one, by which resets of guests are numbered."}
+      - {name: Domain, type: Domain, doc: "Without clock and nodes. The cluster revision rises above its archived one, by which resets and rewinds are numbered."}
   - name: VersionImport
     doc: Declares the resources of a restored domain with their versions.
     fields:

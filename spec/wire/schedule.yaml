@@ -29,6 +29,12 @@ structs:
       - {name: Number, type: u64, doc: "Grows with each, also across a DROP of the processor."}
       - {name: Branch, type: bytes, doc: SHA-256 of the canonical text of a key; empty for all branches.}
       - {name: StartVersion, type: u64, doc: That of the execution which carries it out.}
+  - name: SourceRewind
+    doc: One REWIND INGESTOR.
+    fields:
+      - {name: Number, type: u64, doc: "Grows with each, also across a DROP of the ingestor."}
+      - {name: At, type: "?i64", doc: "UTC nanoseconds of TO; absent for all data."}
+      - {name: StartVersion, type: u64, doc: That of the domain at the statement. A START AT with a higher one came later.}
   - name: ScheduledNode
     doc: Where one node of the graph runs.
     fields:
@@ -41,6 +47,7 @@ structs:
       - {name: Failovers, type: u64, doc: "How often it has lost its owner. A move that counts here waits for no pause."}
       - {name: Recoveries, type: u64, doc: Those of the failovers after which it goes on with a copy of its state.}
       - {name: Resets, type: "[]Reset", doc: "The latest resets of a WASM processor, in order. Whoever owns it carries out those that its state has not had."}
+      - {name: Rewind, type: "?SourceRewind", doc: "The latest rewind of an ingestor. Whoever owns it carries it out, unless its offsets have had it."}
   - name: DomainSchedule
     doc: |
       The committed schedule of a domain: the only durable definition from which execution

@@ -14,6 +14,7 @@ import (
 	"nervix/generated/statement"
 	"nervix/grammar"
 	"nervix/runtime/guest"
+	"nervix/runtime/node/ingest"
 	"nervix/runtime/store/content"
 )
 
@@ -157,7 +158,7 @@ func (p *Plan) entry(name, time string) Entry {
 	for identity, plan := range nodes[*revision.Ingestor](p.Revision) {
 		if identity == name {
 			codec := &p.Revision.Codecs[plan.Codec]
-			entry := Entry{Ingestor: name, Plan: plan, Codec: codec, Schema: &p.Revision.Schemas[codec.Schema], Time: plan.TimestampColumn}
+			entry := Entry{Ingestor: name, Plan: plan, Codec: codec, Schema: &p.Revision.Schemas[codec.Schema], Time: ingest.TimeField(plan)}
 			if column := timeColumn(entry.Schema, time); column != nil {
 				entry.Time = column
 			}

@@ -52,6 +52,8 @@ func stepOf(m model.Model) step {
 		return step{firstInput(m.Left.Inputs), &m.Branching, outlets(m.Routes, setOutlet)}
 	case *model.Join:
 		return step{firstInput(m.Left.Inputs), &m.Branching, outlets(m.Routes, routeOutlet)}
+	case *model.LookupJoin:
+		return step{firstInput(m.Left.Inputs), &m.Branching, outlets(m.Routes, routeOutlet)}
 	case *model.Generator:
 		return step{m.State, &m.Branching, outlets(m.Routes, setOutlet)}
 	case *model.WASMProcessor:

@@ -153,6 +153,18 @@ type Join struct {
 	Routes        []Route
 }
 
+// LookupJoin is the contract of a join that asks another system. The Timeout of its side is the relay of ON MISSING SEND TO.
+type LookupJoin struct {
+	Model *model.LookupJoin
+	Left  Side
+	// Key has the values of KEY or HASH, or the method, the path and any body.
+	Key []typing.Expression
+	// MediaType is that of a body; empty without one.
+	MediaType string
+	Branch    *Branch
+	Routes    []Route
+}
+
 // Side is one side of a correlator or join.
 type Side struct {
 	Inputs  []Input

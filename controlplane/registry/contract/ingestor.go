@@ -26,13 +26,13 @@ func (r *resolver) VisitIngestor(m *model.Ingestor) Contract {
 	if resolved.Rows == nil {
 		return nil
 	}
-	resolved.Timestamp = r.timestamp(m.Timestamp, resolved.Rows)
 	r.tombstones(m.Source, resolved.Rows)
 	around := frame{input: resolved.Rows}
 	if use != nil {
 		resolved.Metadata = metadataShape(use.Source)
 		around.metadata, around.headers = resolved.Metadata, use.Headers
 	}
+	resolved.Timestamp = r.timestamp(m.Timestamp, resolved)
 	if r.report.Upgrading {
 		r.pending(m)
 	}
@@ -110,10 +110,19 @@ func metadataShape(source *connector.Source) *typing.Shape {
 	return shape
 }
 
-func (r *resolver) timestamp(m model.Timestamp, shape *typing.Shape) *uint32 {
+// timestamp returns the column of TIMESTAMP AT among the decoded fields, or among the metadata.
+func (r *resolver) timestamp(m model.Timestamp, of *Ingestor) *uint32 {
 	field, ok := m.(*model.TimestampAt)
 	if !ok {
 		return nil
+	}
+	shape := of.Rows
+	if field.Metadata {
+		r.released("timestamp", "TIMESTAMP AT metadata")
+		if shape = of.Metadata; shape == nil {
+			r.report.Add("timestamp", &failure.MisplacedClause{Clause: "TIMESTAMP AT metadata", Requirement: "needs a source with metadata; name a decoded field"})
+			return nil
+		}
 	}
 	index, known := shape.Find(field.Field)
 	if !known {

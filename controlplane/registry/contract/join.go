@@ -44,14 +44,20 @@ func (r *resolver) VisitJoin(m *model.Join) Contract {
 	if table := TableOf(m.Match); table != nil {
 		resolved.Delete = r.predicate("match.table.delete", clause.JoinDelete, around, table.Delete)
 	}
+	resolved.Routes = r.joined(routes, branch, *around, m.Missing)
+	return resolved
+}
+
+// joined checks the routes of a join, which read the left row and its partner.
+func (r *resolver) joined(routes []form, branch string, around frame, missing model.TimeoutAction) (resolved []Route) {
 	// A row may fail before it has a partner.
-	around.failedInput = leftShape.AllNullable(leftShape.Name)
-	around.failedRight = rightShape.AllNullable(rightShape.Name)
-	if m.Missing == nil {
+	around.failedInput = around.input.AllNullable(around.input.Name)
+	around.failedRight = around.right.AllNullable(around.right.Name)
+	if missing == nil {
 		around.right = around.failedRight
 	}
 	for i := range routes {
-		resolved.Routes = append(resolved.Routes, r.route(&routes[i], branch, around, func(f *frame, relay *Relay) *site {
+		resolved = append(resolved, r.route(&routes[i], branch, &around, func(f *frame, relay *Relay) *site {
 			return &site{frame: *f, node: "a join", output: relay.Shape, set: clause.JoinSet, where: clause.JoinWhere}
 		}))
 	}

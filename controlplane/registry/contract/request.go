@@ -8,20 +8,24 @@ import (
 
 // request checks the written parts of an HTTP request; computed ones are checked row by row.
 func (r *resolver) request(m *model.HTTPSink, resolved *Emitter) {
-	if method, ok := m.Method.(*model.StringLiteral); ok {
-		if requirement := httprule.MethodFault(method.Value, resolved.Codec != nil); requirement != "" {
-			r.report.Add("sink.method", &failure.UnfitRequest{Part: "METHOD '" + method.Value + "'", Requirement: requirement})
-		}
-	}
-	if path, ok := m.Path.(*model.StringLiteral); ok {
-		if requirement := httprule.PathFault(path.Value); requirement != "" {
-			r.report.Add("sink.path", &failure.UnfitRequest{Part: "PATH", Requirement: requirement})
-		}
-	}
+	r.requestLine("sink", m.Method, m.Path, resolved.Codec != nil)
 	if resolved.Model.Batch != nil && MediaType(resolved.Codec) != jsonType {
 		r.report.Add("batch", &failure.MisplacedClause{Clause: "BATCH", Requirement: "needs a JSON codec for TO HTTP"})
 	}
 	r.requestHeaders(resolved.Model.Construction.Invoke)
+}
+
+func (r *resolver) requestLine(owner string, method, path model.Expression, body bool) {
+	if method, ok := method.(*model.StringLiteral); ok {
+		if requirement := httprule.MethodFault(method.Value, body); requirement != "" {
+			r.report.Add(owner+".method", &failure.UnfitRequest{Part: "METHOD '" + method.Value + "'", Requirement: requirement})
+		}
+	}
+	if path, ok := path.(*model.StringLiteral); ok {
+		if requirement := httprule.PathFault(path.Value); requirement != "" {
+			r.report.Add(owner+".path", &failure.UnfitRequest{Part: "PATH", Requirement: requirement})
+		}
+	}
 }
 
 const (

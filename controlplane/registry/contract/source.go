@@ -1,6 +1,7 @@
 package contract
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -9,6 +10,8 @@ import (
 	"nervix/generated/model"
 	"nervix/generated/statement"
 )
+
+var slotName = regexp.MustCompile(`^[a-z0-9_]{1,63}$`)
 
 // source checks the rules of the source table and describes the source;
 // nil when there is none.
@@ -41,6 +44,11 @@ func (r *resolver) source(m model.Source) *connector.SourceUse {
 		r.positive("source.every", "EVERY", m.Every.Nanoseconds)
 	case *model.MQTTSource:
 		r.mqttSource(m)
+	case *model.PostgresSource:
+		r.released("source", "FROM POSTGRES")
+		if m.Slot != "" && !slotName.MatchString(m.Slot) {
+			r.report.Add("source.slot", &failure.MisplacedClause{Clause: "SLOT", Requirement: "must be at most 63 small letters, digits and underscores"})
+		}
 	default:
 	}
 	return use

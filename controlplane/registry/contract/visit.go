@@ -8,6 +8,7 @@ type Visitor interface {
 	VisitGenerator(*Generator)
 	VisitCorrelator(*Correlator)
 	VisitJoin(*Join)
+	VisitLookupJoin(*LookupJoin)
 	VisitEmitter(*Emitter)
 }
 
@@ -20,6 +21,7 @@ func (c *Processor) accept(v Visitor)  { v.VisitProcessor(c) }
 func (c *Generator) accept(v Visitor)  { v.VisitGenerator(c) }
 func (c *Correlator) accept(v Visitor) { v.VisitCorrelator(c) }
 func (c *Join) accept(v Visitor)       { v.VisitJoin(c) }
+func (c *LookupJoin) accept(v Visitor) { v.VisitLookupJoin(c) }
 func (c *Emitter) accept(v Visitor)    { v.VisitEmitter(c) }
 
 // OperationVisitor has a method for each variant of Operation, so that code which forgets one does not compile.

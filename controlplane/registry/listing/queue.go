@@ -113,3 +113,4 @@ func (drafter) VisitAlterDomain(*statement.AlterDomain) done       { return done
 func (drafter) VisitStartDomain(*statement.StartDomain) done       { return done{} }
 func (drafter) VisitStopDomain(*statement.StopDomain) done         { return done{} }
 func (drafter) VisitResetState(*statement.ResetState) done         { return done{} }
+func (drafter) VisitRewindIngestor(*statement.RewindIngestor) done { return done{} }

@@ -30,6 +30,57 @@ func DrawOffsets(t *rapid.T, depth int) *checkpoint.Offsets {
 		Others: canonicaltest.List(t, "Others", 0, max(0, min(3, depth)), func() checkpoint.Offsets {
 			return *DrawOffsets(t, depth-1)
 		}),
+		Rewind: rapid.Uint64().Draw(t, "Rewind"),
+		Capture: canonicaltest.Maybe(t, "Capture", depth > 0, func() *checkpoint.Capture {
+			return DrawCapture(t, depth-1)
+		}),
+	}
+}
+
+// Capture draws values of any shape.
+func Capture() *rapid.Generator[*checkpoint.Capture] {
+	return rapid.Custom(func(t *rapid.T) *checkpoint.Capture {
+		return DrawCapture(t, canonicaltest.Depth)
+	})
+}
+
+// DrawCapture draws a value that nests freely for depth levels.
+func DrawCapture(t *rapid.T, depth int) *checkpoint.Capture {
+	return &checkpoint.Capture{
+		System:      rapid.Uint64().Draw(t, "System"),
+		Timeline:    rapid.Uint32().Draw(t, "Timeline"),
+		Publication: canonicaltest.Text().Draw(t, "Publication"),
+		Position:    rapid.Uint64().Draw(t, "Position"),
+		Changes:     rapid.Uint64().Draw(t, "Changes"),
+		First:       rapid.Int64().Draw(t, "First"),
+		Next:        rapid.Int64().Draw(t, "Next"),
+		Asked:       rapid.Uint64().Draw(t, "Asked"),
+		Tables: canonicaltest.List(t, "Tables", 0, max(0, min(3, depth)), func() checkpoint.CapturedTable {
+			return *DrawCapturedTable(t, depth-1)
+		}),
+	}
+}
+
+// CapturedTable draws values of any shape.
+func CapturedTable() *rapid.Generator[*checkpoint.CapturedTable] {
+	return rapid.Custom(func(t *rapid.T) *checkpoint.CapturedTable {
+		return DrawCapturedTable(t, canonicaltest.Depth)
+	})
+}
+
+// DrawCapturedTable draws a value that nests freely for depth levels.
+func DrawCapturedTable(t *rapid.T, depth int) *checkpoint.CapturedTable {
+	return &checkpoint.CapturedTable{
+		OID:    rapid.Uint32().Draw(t, "OID"),
+		Member: rapid.Uint32().Draw(t, "Member"),
+		Done:   rapid.Bool().Draw(t, "Done"),
+		Key:    canonicaltest.Text().Draw(t, "Key"),
+		After: canonicaltest.List(t, "After", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "After")
+		}),
+		Last: canonicaltest.List(t, "Last", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Last")
+		}),
 	}
 }
 

@@ -22,6 +22,49 @@ struct Offsets {
   # That of a poll. Its Topic names the client and the parameter.
   others @7 :List(Offsets);
   # Those of the further topics of the source.
+  rewind @8 :UInt64;
+  # Number of the last REWIND INGESTOR that they have had; 0 for none.
+  capture @9 :Capture;
+  # The position in the changes of a database. Its Topic names the slot.
+}
+
+struct Capture {
+  # How far the changes of a PostgreSQL database are settled.
+  system @0 :UInt64;
+  # The system identifier of the server.
+  timeline @1 :UInt32;
+  # That of the server.
+  publication @2 :Text;
+  # The one whose changes were counted.
+  position @3 :UInt64;
+  # Every transaction that commits before this place in the WAL is settled.
+  changes @4 :UInt64;
+  # The settled changes of the transaction that commits at Position.
+  first @5 :Int64;
+  # The offset at which the count began. It names the log.
+  next @6 :Int64;
+  # The offset of the next record.
+  asked @7 :UInt64;
+  # The end of the WAL when the snapshot or the REWIND was asked for. Earlier changes that cannot
+  # be read are skipped.
+  tables @8 :List(CapturedTable);
+  # Those of the publication; none without a snapshot.
+}
+
+struct CapturedTable {
+  # The snapshot of one table.
+  oid @0 :UInt32;
+  # That of the table.
+  member @1 :UInt32;
+  # The OID of its entry in the publication; 0 without one of its own.
+  done @2 :Bool;
+  # All its rows are settled.
+  key @3 :Text;
+  # The columns and types that After and Last belong to.
+  after @4 :List(Text);
+  # The key of the last settled row; empty before the first.
+  last @5 :List(Text);
+  # The highest key when the snapshot began; empty before that.
 }
 
 struct Sessions {

@@ -1101,6 +1101,26 @@ func DrawJoinReading(t *rapid.T, depth int) *message.JoinReading {
 		WaitsFor: canonicaltest.List(t, "WaitsFor", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "WaitsFor")
 		}),
+		Lookup: canonicaltest.Maybe(t, "Lookup", depth > 0, func() *message.LookupReading {
+			return DrawLookupReading(t, depth-1)
+		}),
+	}
+}
+
+// LookupReading draws values of any shape.
+func LookupReading() *rapid.Generator[*message.LookupReading] {
+	return rapid.Custom(func(t *rapid.T) *message.LookupReading {
+		return DrawLookupReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawLookupReading draws a value that nests freely for depth levels.
+func DrawLookupReading(t *rapid.T, _ int) *message.LookupReading {
+	return &message.LookupReading{
+		Asked:      rapid.Uint64().Draw(t, "Asked"),
+		Hits:       rapid.Uint64().Draw(t, "Hits"),
+		CacheKeys:  rapid.Uint64().Draw(t, "CacheKeys"),
+		CacheBytes: rapid.Uint64().Draw(t, "CacheBytes"),
 	}
 }
 

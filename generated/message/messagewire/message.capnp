@@ -799,6 +799,20 @@ struct JoinReading {
   # Likewise.
   waitsFor @11 :List(Text);
   # The ingestors that the stored left rows wait for.
+  lookup @12 :LookupReading;
+  # Of a join that asks another system.
+}
+
+struct LookupReading {
+  # What a join has asked another system, and what it keeps of the answers.
+  asked @0 :UInt64;
+  # Keys that got an answer.
+  hits @1 :UInt64;
+  # Keys that were found in the cache.
+  cacheKeys @2 :UInt64;
+  # Keys in the cache.
+  cacheBytes @3 :UInt64;
+  # Its bytes.
 }
 
 struct Wait {

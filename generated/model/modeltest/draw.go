@@ -1970,6 +1970,88 @@ func DrawJoin(t *rapid.T, depth int) *model.Join {
 	}
 }
 
+// PostgresLookup draws values of any shape.
+func PostgresLookup() *rapid.Generator[*model.PostgresLookup] {
+	return rapid.Custom(func(t *rapid.T) *model.PostgresLookup {
+		return DrawPostgresLookup(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPostgresLookup draws a value that nests freely for depth levels.
+func DrawPostgresLookup(t *rapid.T, depth int) *model.PostgresLookup {
+	return &model.PostgresLookup{
+		Client: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Client"),
+		Table:  rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Table"),
+		Key: canonicaltest.List(t, "Key", 1, max(1, min(3, depth)), func() model.ColumnValue {
+			return *DrawColumnValue(t, depth-1)
+		}),
+	}
+}
+
+// RedisLookup draws values of any shape.
+func RedisLookup() *rapid.Generator[*model.RedisLookup] {
+	return rapid.Custom(func(t *rapid.T) *model.RedisLookup {
+		return DrawRedisLookup(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRedisLookup draws a value that nests freely for depth levels.
+func DrawRedisLookup(t *rapid.T, depth int) *model.RedisLookup {
+	return &model.RedisLookup{
+		Client: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Client"),
+		Hash:   rapid.Bool().Draw(t, "Hash"),
+		Key:    DrawExpression(t, depth-1),
+	}
+}
+
+// HTTPLookup draws values of any shape.
+func HTTPLookup() *rapid.Generator[*model.HTTPLookup] {
+	return rapid.Custom(func(t *rapid.T) *model.HTTPLookup {
+		return DrawHTTPLookup(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHTTPLookup draws a value that nests freely for depth levels.
+func DrawHTTPLookup(t *rapid.T, depth int) *model.HTTPLookup {
+	return &model.HTTPLookup{
+		Client: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Client"),
+		Method: DrawExpression(t, depth-1),
+		Path:   DrawExpression(t, depth-1),
+		Body: canonicaltest.Maybe(t, "Body", depth > 0, func() model.Expression {
+			return DrawExpression(t, depth-1)
+		}),
+		Parallel: rapid.Uint64Min(1).Draw(t, "Parallel"),
+	}
+}
+
+// LookupJoin draws values of any shape.
+func LookupJoin() *rapid.Generator[*model.LookupJoin] {
+	return rapid.Custom(func(t *rapid.T) *model.LookupJoin {
+		return DrawLookupJoin(t, canonicaltest.Depth)
+	})
+}
+
+// DrawLookupJoin draws a value that nests freely for depth levels.
+func DrawLookupJoin(t *rapid.T, depth int) *model.LookupJoin {
+	return &model.LookupJoin{
+		Name:     rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+		Detached: rapid.Bool().Draw(t, "Detached"),
+		Left:     *DrawJoinSide(t, depth-1),
+		Target:   DrawLookupTarget(t, depth-1),
+		Codec:    rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Codec"),
+		Cache: canonicaltest.Maybe(t, "Cache", depth > 0, func() *model.Duration {
+			return DrawDuration(t, depth-1)
+		}),
+		Missing: canonicaltest.Maybe(t, "Missing", depth > 0, func() model.TimeoutAction {
+			return DrawTimeoutAction(t, depth-1)
+		}),
+		Branching: *DrawBranching(t, depth-1),
+		Routes: canonicaltest.List(t, "Routes", 1, max(1, min(3, depth)), func() model.Route {
+			return *DrawRoute(t, depth-1)
+		}),
+	}
+}
+
 // TensorDimension draws values of any shape.
 func TensorDimension() *rapid.Generator[*model.TensorDimension] {
 	return rapid.Custom(func(t *rapid.T) *model.TensorDimension {
@@ -2948,6 +3030,31 @@ func DrawRedisStreamSource(t *rapid.T, depth int) *model.RedisStreamSource {
 	}
 }
 
+// PostgresSource draws values of any shape.
+func PostgresSource() *rapid.Generator[*model.PostgresSource] {
+	return rapid.Custom(func(t *rapid.T) *model.PostgresSource {
+		return DrawPostgresSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPostgresSource draws a value that nests freely for depth levels.
+func DrawPostgresSource(t *rapid.T, depth int) *model.PostgresSource {
+	return &model.PostgresSource{
+		Client:          rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Client"),
+		Publication:     rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Publication"),
+		Slot:            rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Slot"),
+		WithoutSnapshot: rapid.Bool().Draw(t, "WithoutSnapshot"),
+		Mode: func() model.SourceMode {
+			switch rapid.IntRange(0, 1).Draw(t, "Mode") {
+			case 0:
+				return DrawAckSequential(t, depth-1)
+			default:
+				return DrawAckParallel(t, depth-1)
+			}
+		}(),
+	}
+}
+
 // PrometheusSource draws values of any shape.
 func PrometheusSource() *rapid.Generator[*model.PrometheusSource] {
 	return rapid.Custom(func(t *rapid.T) *model.PrometheusSource {
@@ -3216,7 +3323,8 @@ func TimestampAt() *rapid.Generator[*model.TimestampAt] {
 // DrawTimestampAt draws a value that nests freely for depth levels.
 func DrawTimestampAt(t *rapid.T, _ int) *model.TimestampAt {
 	return &model.TimestampAt{
-		Field: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Field"),
+		Field:    rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Field"),
+		Metadata: rapid.Bool().Draw(t, "Metadata"),
 	}
 }
 
@@ -3561,7 +3669,7 @@ func Model() *rapid.Generator[model.Model] {
 
 // DrawModel draws a value that nests freely for depth levels.
 func DrawModel(t *rapid.T, depth int) model.Model {
-	variants := 26
+	variants := 27
 	if depth <= 0 {
 		variants = 4
 	}
@@ -3611,10 +3719,12 @@ func DrawModel(t *rapid.T, depth int) model.Model {
 	case 21:
 		return DrawJoin(t, depth-1)
 	case 22:
-		return DrawGenerator(t, depth-1)
+		return DrawLookupJoin(t, depth-1)
 	case 23:
-		return DrawWindowProcessor(t, depth-1)
+		return DrawGenerator(t, depth-1)
 	case 24:
+		return DrawWindowProcessor(t, depth-1)
+	case 25:
 		return DrawCorrelator(t, depth-1)
 	default:
 		return DrawEmitter(t, depth-1)
@@ -3659,6 +3769,29 @@ func DrawJoinMatch(t *rapid.T, depth int) model.JoinMatch {
 		return DrawMatchAsof(t, depth-1)
 	default:
 		return DrawMatchWithin(t, depth-1)
+	}
+}
+
+// LookupTarget draws values of any shape.
+func LookupTarget() *rapid.Generator[model.LookupTarget] {
+	return rapid.Custom(func(t *rapid.T) model.LookupTarget {
+		return DrawLookupTarget(t, canonicaltest.Depth)
+	})
+}
+
+// DrawLookupTarget draws a value that nests freely for depth levels.
+func DrawLookupTarget(t *rapid.T, depth int) model.LookupTarget {
+	variants := 3
+	if depth <= 0 {
+		variants = 2
+	}
+	switch rapid.IntRange(0, variants-1).Draw(t, "LookupTarget") {
+	case 0:
+		return DrawRedisLookup(t, depth-1)
+	case 1:
+		return DrawHTTPLookup(t, depth-1)
+	default:
+		return DrawPostgresLookup(t, depth-1)
 	}
 }
 
@@ -3794,7 +3927,7 @@ func Source() *rapid.Generator[model.Source] {
 
 // DrawSource draws a value that nests freely for depth levels.
 func DrawSource(t *rapid.T, depth int) model.Source {
-	variants := 16
+	variants := 17
 	if depth <= 0 {
 		variants = 6
 	}
@@ -3828,6 +3961,8 @@ func DrawSource(t *rapid.T, depth int) model.Source {
 	case 13:
 		return DrawRedisStreamSource(t, depth-1)
 	case 14:
+		return DrawPostgresSource(t, depth-1)
+	case 15:
 		return DrawRabbitMQSource(t, depth-1)
 	default:
 		return DrawSQSSource(t, depth-1)
@@ -3932,6 +4067,9 @@ func ModelOf(kind model.Kind) *rapid.Generator[model.Model] {
 		case model.KindPlacement:
 			return DrawPlacement(t, canonicaltest.Depth-1)
 		case model.KindJoin:
+			if rapid.Bool().Draw(t, "LookupJoin") {
+				return DrawLookupJoin(t, canonicaltest.Depth-1)
+			}
 			return DrawJoin(t, canonicaltest.Depth-1)
 		}
 		return DrawModel(t, canonicaltest.Depth)

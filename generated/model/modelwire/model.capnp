@@ -1532,6 +1532,62 @@ struct Join {
   # At least one.
 }
 
+struct PostgresLookup {
+  # WITH POSTGRES, the row of a table or view.
+  client @0 :Text;
+  # A POSTGRES client.
+  table @1 :Text;
+  # Verbatim table.
+  key @2 :List(ColumnValue);
+  # Columns in written order.
+}
+
+struct RedisLookup {
+  # WITH REDIS, the value of a key.
+  client @0 :Text;
+  # A REDIS client.
+  hash @1 :Bool;
+  # HASH instead of KEY.
+  key @2 :Expression;
+  # Key of a row.
+}
+
+struct HTTPLookup {
+  # WITH HTTP, the answer to a request.
+  client @0 :Text;
+  # An HTTP client.
+  method @1 :Expression;
+  # Method of a row.
+  path @2 :Expression;
+  # Path of a row.
+  body @3 :Expression;
+  # Body of a row; none when absent.
+  parallel @4 :UInt64;
+  # Requests in flight.
+}
+
+struct LookupJoin {
+  # Gives each row the answer of another system to its key.
+  name @0 :Text;
+  # Name in the domain.
+  detached @1 :Bool;
+  # DETACHED instead of ATTACHED.
+  left @2 :JoinSide;
+  # FROM.
+  target @3 :LookupTarget;
+  # WITH.
+  codec @4 :Text;
+  # Decodes an answer as the right row.
+  cache @5 :Duration;
+  # How long an answer is used again; never when absent.
+  missing @6 :TimeoutAction;
+  # ON MISSING; absent for NULL, which gives the routes a partner of nulls.
+  branching @7 :Branching;
+  # Branch of all inputs and outputs.
+  routes @8 :List(Route);
+  # At least one.
+}
+
 struct TensorDimension {
   # One axis of a tensor.
   kind @0 :DimensionKind;
@@ -2141,6 +2197,20 @@ struct RedisStreamSource {
   # ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL.
 }
 
+struct PostgresSource {
+  # FROM POSTGRES, the changes of the tables of a publication.
+  client @0 :Text;
+  # A POSTGRES client.
+  publication @1 :Text;
+  # Verbatim publication.
+  slot @2 :Text;
+  # Verbatim replication slot.
+  withoutSnapshot @3 :Bool;
+  # The rows that the tables already have are not read.
+  mode @4 :SourceMode;
+  # ACK SEQUENTIAL or ACK PARALLEL.
+}
+
 struct PrometheusSource {
   # FROM PROMETHEUS, a query.
   client @0 :Text;
@@ -2283,6 +2353,8 @@ struct TimestampAt {
   # TIMESTAMP AT a DATETIME field.
   field @0 :Text;
   # The field.
+  metadata @1 :Bool;
+  # It is a field of the metadata of the source.
 }
 
 struct BranchAssignment {
@@ -2497,6 +2569,7 @@ struct Model {
     emitter @24 :Emitter;
     placement @25 :Placement;
     join @26 :Join;
+    lookupJoin @27 :LookupJoin;
   }
 }
 
@@ -2518,6 +2591,17 @@ struct JoinMatch {
     matchLatest @1 :MatchLatest;
     matchAsof @2 :MatchAsof;
     matchWithin @3 :MatchWithin;
+  }
+}
+
+struct LookupTarget {
+  # What a join asks for its right side.
+  union {
+    none @0 :Void;
+    # Refused where a value is required.
+    postgresLookup @1 :PostgresLookup;
+    redisLookup @2 :RedisLookup;
+    httpLookup @3 :HTTPLookup;
   }
 }
 
@@ -2603,6 +2687,7 @@ struct Source {
     clientSource @14 :ClientSource;
     jetStreamSource @15 :JetStreamSource;
     redisStreamSource @16 :RedisStreamSource;
+    postgresSource @17 :PostgresSource;
   }
 }
 

@@ -651,7 +651,7 @@ func Impact() *rapid.Generator[*record.Impact] {
 // DrawImpact draws a value that nests freely for depth levels.
 func DrawImpact(t *rapid.T, depth int) *record.Impact {
 	return &record.Impact{
-		Kind:    record.StepKind(rapid.Uint8Range(0, 4).Draw(t, "Kind")),
+		Kind:    record.StepKind(rapid.Uint8Range(0, 5).Draw(t, "Kind")),
 		Subject: canonicaltest.Text().Draw(t, "Subject"),
 		Created: canonicaltest.List(t, "Created", 0, max(0, min(3, depth)), func() model.Key {
 			return *modeltest.DrawKey(t, depth-1)
@@ -690,6 +690,9 @@ func DrawImpact(t *rapid.T, depth int) *record.Impact {
 			return *modeltest.DrawKey(t, depth-1)
 		}),
 		Forced: canonicaltest.List(t, "Forced", 0, max(0, min(3, depth)), func() model.Key {
+			return *modeltest.DrawKey(t, depth-1)
+		}),
+		Recounted: canonicaltest.List(t, "Recounted", 0, max(0, min(3, depth)), func() model.Key {
 			return *modeltest.DrawKey(t, depth-1)
 		}),
 	}
@@ -1623,6 +1626,24 @@ func DrawReset(t *rapid.T, _ int) *record.Reset {
 	}
 }
 
+// SourceRewind draws values of any shape.
+func SourceRewind() *rapid.Generator[*record.SourceRewind] {
+	return rapid.Custom(func(t *rapid.T) *record.SourceRewind {
+		return DrawSourceRewind(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSourceRewind draws a value that nests freely for depth levels.
+func DrawSourceRewind(t *rapid.T, depth int) *record.SourceRewind {
+	return &record.SourceRewind{
+		Number: rapid.Uint64().Draw(t, "Number"),
+		At: canonicaltest.Pointer(t, "At", true, func() int64 {
+			return rapid.Int64().Draw(t, "At")
+		}),
+		StartVersion: rapid.Uint64().Draw(t, "StartVersion"),
+	}
+}
+
 // ScheduledNode draws values of any shape.
 func ScheduledNode() *rapid.Generator[*record.ScheduledNode] {
 	return rapid.Custom(func(t *rapid.T) *record.ScheduledNode {
@@ -1649,6 +1670,9 @@ func DrawScheduledNode(t *rapid.T, depth int) *record.ScheduledNode {
 		Recoveries: rapid.Uint64().Draw(t, "Recoveries"),
 		Resets: canonicaltest.List(t, "Resets", 0, max(0, min(3, depth)), func() record.Reset {
 			return *DrawReset(t, depth-1)
+		}),
+		Rewind: canonicaltest.Maybe(t, "Rewind", depth > 0, func() *record.SourceRewind {
+			return DrawSourceRewind(t, depth-1)
 		}),
 	}
 }

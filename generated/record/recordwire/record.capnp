@@ -26,6 +26,8 @@ enum StepKind {
   # CREATE RESOURCE or DROP RESOURCE.
   reset @4;
   # RESET WASM PROCESSOR STATE.
+  rewind @5;
+  # REWIND INGESTOR.
 }
 
 enum EdgeKind {
@@ -590,6 +592,8 @@ struct Impact {
   # Virtual hosts for which the HTTPS listener presents another version.
   forced @14 :List(Model.Key);
   # Emitters that hand their rows to a successor instead of draining.
+  recounted @15 :List(Model.Key);
+  # Nodes that count or write the rows of a rewound ingestor again.
 }
 
 struct Gate {
@@ -1011,7 +1015,7 @@ struct Cordoning {
 
 struct Relocation {
   # An effect that changes the schedule alone: that of RELOCATE, of each move of DRAIN NODE,
-  # REBALANCE or a shutdown, and of a reset.
+  # REBALANCE or a shutdown, and of a reset or a rewind.
   domain @0 :Text;
   # The domain.
   base @1 :UInt64;
@@ -1075,8 +1079,8 @@ struct UserImport {
 struct DomainImport {
   # Creates a stopped domain that only its RESTORE may change.
   domain @0 :Domain;
-  # Without clock and nodes. The cluster revision rises above its archived one, by which resets of
-  # guests are numbered.
+  # Without clock and nodes. The cluster revision rises above its archived one, by which resets and
+  # rewinds are numbered.
 }
 
 struct VersionImport {
@@ -1159,6 +1163,18 @@ struct Reset {
   # That of the execution which carries it out.
 }
 
+struct SourceRewind {
+  # One REWIND INGESTOR.
+  number @0 :UInt64;
+  # Grows with each, also across a DROP of the ingestor.
+  atPresent @1 :Bool;
+  # Whether at has a value.
+  at @2 :Int64;
+  # UTC nanoseconds of TO; absent for all data.
+  startVersion @3 :UInt64;
+  # That of the domain at the statement. A START AT with a higher one came later.
+}
+
 struct ScheduledNode {
   # Where one node of the graph runs.
   key @0 :Model.Key;
@@ -1181,6 +1197,9 @@ struct ScheduledNode {
   resets @8 :List(Reset);
   # The latest resets of a WASM processor, in order. Whoever owns it carries out those that its
   # state has not had.
+  rewind @9 :SourceRewind;
+  # The latest rewind of an ingestor. Whoever owns it carries it out, unless its offsets have had
+  # it.
 }
 
 struct DomainSchedule {

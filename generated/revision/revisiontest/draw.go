@@ -1659,6 +1659,23 @@ func DrawKafkaSource(t *rapid.T, depth int) *revision.KafkaSource {
 	}
 }
 
+// PostgresSource draws values of any shape.
+func PostgresSource() *rapid.Generator[*revision.PostgresSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.PostgresSource {
+		return DrawPostgresSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPostgresSource draws a value that nests freely for depth levels.
+func DrawPostgresSource(t *rapid.T, _ int) *revision.PostgresSource {
+	return &revision.PostgresSource{
+		Client:          rapid.Uint32().Draw(t, "Client"),
+		Publication:     canonicaltest.Text().Draw(t, "Publication"),
+		Slot:            canonicaltest.Text().Draw(t, "Slot"),
+		WithoutSnapshot: rapid.Bool().Draw(t, "WithoutSnapshot"),
+	}
+}
+
 // PrometheusSource draws values of any shape.
 func PrometheusSource() *rapid.Generator[*revision.PrometheusSource] {
 	return rapid.Custom(func(t *rapid.T) *revision.PrometheusSource {
@@ -1800,6 +1817,28 @@ func DrawIngestor(t *rapid.T, depth int) *revision.Ingestor {
 		GeneralRoute: canonicaltest.Maybe(t, "GeneralRoute", depth > 0, func() *revision.ErrorPolicy {
 			return DrawErrorPolicy(t, depth-1)
 		}),
+		TimestampMetadata: rapid.Bool().Draw(t, "TimestampMetadata"),
+		Rewind: canonicaltest.Maybe(t, "Rewind", depth > 0, func() *revision.Rewind {
+			return DrawRewind(t, depth-1)
+		}),
+	}
+}
+
+// Rewind draws values of any shape.
+func Rewind() *rapid.Generator[*revision.Rewind] {
+	return rapid.Custom(func(t *rapid.T) *revision.Rewind {
+		return DrawRewind(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRewind draws a value that nests freely for depth levels.
+func DrawRewind(t *rapid.T, depth int) *revision.Rewind {
+	return &revision.Rewind{
+		Number: rapid.Uint64().Draw(t, "Number"),
+		At: canonicaltest.Pointer(t, "At", true, func() int64 {
+			return rapid.Int64().Draw(t, "At")
+		}),
+		StartVersion: rapid.Uint64().Draw(t, "StartVersion"),
 	}
 }
 
@@ -2000,6 +2039,80 @@ func DrawJoin(t *rapid.T, depth int) *revision.Join {
 		MissingRelay: canonicaltest.Pointer(t, "MissingRelay", true, func() uint32 {
 			return rapid.Uint32().Draw(t, "MissingRelay")
 		}),
+	}
+}
+
+// Lookup draws values of any shape.
+func Lookup() *rapid.Generator[*revision.Lookup] {
+	return rapid.Custom(func(t *rapid.T) *revision.Lookup {
+		return DrawLookup(t, canonicaltest.Depth)
+	})
+}
+
+// DrawLookup draws a value that nests freely for depth levels.
+func DrawLookup(t *rapid.T, depth int) *revision.Lookup {
+	return &revision.Lookup{
+		Target: DrawLookupTarget(t, depth-1),
+		Key:    *DrawValues(t, depth-1),
+		KeyTypes: canonicaltest.List(t, "KeyTypes", 0, max(0, min(3, depth)), func() datatype.Type {
+			return *datatypetest.DrawType(t, depth-1)
+		}),
+		Codec:        rapid.Uint32().Draw(t, "Codec"),
+		Cache:        rapid.Int64().Draw(t, "Cache"),
+		KeepsMissing: rapid.Bool().Draw(t, "KeepsMissing"),
+		MissingRelay: canonicaltest.Pointer(t, "MissingRelay", true, func() uint32 {
+			return rapid.Uint32().Draw(t, "MissingRelay")
+		}),
+	}
+}
+
+// PostgresLookup draws values of any shape.
+func PostgresLookup() *rapid.Generator[*revision.PostgresLookup] {
+	return rapid.Custom(func(t *rapid.T) *revision.PostgresLookup {
+		return DrawPostgresLookup(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPostgresLookup draws a value that nests freely for depth levels.
+func DrawPostgresLookup(t *rapid.T, depth int) *revision.PostgresLookup {
+	return &revision.PostgresLookup{
+		Client: rapid.Uint32().Draw(t, "Client"),
+		Table:  canonicaltest.Text().Draw(t, "Table"),
+		Columns: canonicaltest.List(t, "Columns", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Columns")
+		}),
+	}
+}
+
+// RedisLookup draws values of any shape.
+func RedisLookup() *rapid.Generator[*revision.RedisLookup] {
+	return rapid.Custom(func(t *rapid.T) *revision.RedisLookup {
+		return DrawRedisLookup(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRedisLookup draws a value that nests freely for depth levels.
+func DrawRedisLookup(t *rapid.T, _ int) *revision.RedisLookup {
+	return &revision.RedisLookup{
+		Client: rapid.Uint32().Draw(t, "Client"),
+		Hash:   rapid.Bool().Draw(t, "Hash"),
+	}
+}
+
+// HTTPLookup draws values of any shape.
+func HTTPLookup() *rapid.Generator[*revision.HTTPLookup] {
+	return rapid.Custom(func(t *rapid.T) *revision.HTTPLookup {
+		return DrawHTTPLookup(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHTTPLookup draws a value that nests freely for depth levels.
+func DrawHTTPLookup(t *rapid.T, _ int) *revision.HTTPLookup {
+	return &revision.HTTPLookup{
+		Client:    rapid.Uint32().Draw(t, "Client"),
+		MediaType: canonicaltest.Text().Draw(t, "MediaType"),
+		Parallel:  rapid.Uint64().Draw(t, "Parallel"),
+		Fixed:     rapid.Bool().Draw(t, "Fixed"),
 	}
 }
 
@@ -2807,9 +2920,9 @@ func Source() *rapid.Generator[revision.Source] {
 
 // DrawSource draws a value that nests freely for depth levels.
 func DrawSource(t *rapid.T, depth int) revision.Source {
-	variants := 16
+	variants := 17
 	if depth <= 0 {
-		variants = 15
+		variants = 16
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Source") {
 	case 0:
@@ -2842,6 +2955,8 @@ func DrawSource(t *rapid.T, depth int) revision.Source {
 		return DrawSQSSource(t, depth-1)
 	case 14:
 		return DrawPulsarSource(t, depth-1)
+	case 15:
+		return DrawPostgresSource(t, depth-1)
 	default:
 		return DrawClientSource(t, depth-1)
 	}
@@ -2856,7 +2971,7 @@ func ProcessorOperation() *rapid.Generator[revision.ProcessorOperation] {
 
 // DrawProcessorOperation draws a value that nests freely for depth levels.
 func DrawProcessorOperation(t *rapid.T, depth int) revision.ProcessorOperation {
-	variants := 10
+	variants := 11
 	if depth <= 0 {
 		variants = 3
 	}
@@ -2879,8 +2994,30 @@ func DrawProcessorOperation(t *rapid.T, depth int) revision.ProcessorOperation {
 		return DrawInference(t, depth-1)
 	case 8:
 		return DrawJoin(t, depth-1)
+	case 9:
+		return DrawLookup(t, depth-1)
 	default:
 		return DrawCorrelator(t, depth-1)
+	}
+}
+
+// LookupTarget draws values of any shape.
+func LookupTarget() *rapid.Generator[revision.LookupTarget] {
+	return rapid.Custom(func(t *rapid.T) revision.LookupTarget {
+		return DrawLookupTarget(t, canonicaltest.Depth)
+	})
+}
+
+// DrawLookupTarget draws a value that nests freely for depth levels.
+func DrawLookupTarget(t *rapid.T, depth int) revision.LookupTarget {
+	variants := 3
+	switch rapid.IntRange(0, variants-1).Draw(t, "LookupTarget") {
+	case 0:
+		return DrawPostgresLookup(t, depth-1)
+	case 1:
+		return DrawRedisLookup(t, depth-1)
+	default:
+		return DrawHTTPLookup(t, depth-1)
 	}
 }
 

@@ -1397,6 +1397,18 @@ struct KafkaSource {
   # Further topics. In any of them, and in Topic, a star stands for any characters.
 }
 
+struct PostgresSource {
+  # Changes of the tables of a PostgreSQL publication.
+  client @0 :UInt32;
+  # Index in Clients.
+  publication @1 :Text;
+  # Publication.
+  slot @2 :Text;
+  # Replication slot.
+  withoutSnapshot @3 :Bool;
+  # The rows that the tables already have are not read.
+}
+
 struct PrometheusSource {
   # Instant queries of a Prometheus server.
   client @0 :UInt32;
@@ -1488,6 +1500,23 @@ struct Ingestor {
   # Source failures.
   generalRoute @10 :ErrorPolicy;
   # SEND for refused records; its construction reads ERROR as a refused record.
+  timestampMetadata @11 :Bool;
+  # TimestampColumn is a column of Metadata.
+  rewind @12 :Rewind;
+  # The latest one that users have asked for.
+}
+
+struct Rewind {
+  # One REWIND INGESTOR. The offsets of a source remember the number of the last one that they have
+  # had.
+  number @0 :UInt64;
+  # Grows with each.
+  atPresent @1 :Bool;
+  # Whether at has a value.
+  at @2 :Int64;
+  # UTC nanoseconds of TO; absent for all data.
+  startVersion @3 :UInt64;
+  # That of the domain at the statement. A START AT with a higher one came later.
 }
 
 struct Junction {
@@ -1633,6 +1662,56 @@ struct Join {
   # Whether missingRelay has a value.
   missingRelay @15 :UInt32;
   # Relay of left rows without partner. Without it and KeepsMissing, they are dropped.
+}
+
+struct Lookup {
+  # Processor plan of a join whose right side is another system. Its routes read INPUT and RIGHT.
+  target @0 :LookupTarget;
+  # What is asked.
+  key @1 :Values;
+  # What a row asks for; reads INPUT.
+  keyTypes @2 :List(Datatype.Type);
+  # Types of the tuple.
+  codec @3 :UInt32;
+  # Index in Codecs. It decodes an answer as a row of RIGHT.
+  cache @4 :Int64;
+  # Nanoseconds for which an answer is used again; 0 for none.
+  keepsMissing @5 :Bool;
+  # A row without answer goes to the routes, and every column of RIGHT is nullable there.
+  missingRelayPresent @6 :Bool;
+  # Whether missingRelay has a value.
+  missingRelay @7 :UInt32;
+  # Relay of rows without answer. Without it and KeepsMissing, they are dropped.
+}
+
+struct PostgresLookup {
+  # Rows of a PostgreSQL table. The key has one value for each column.
+  client @0 :UInt32;
+  # Index in Clients.
+  table @1 :Text;
+  # Verbatim table.
+  columns @2 :List(Text);
+  # Verbatim columns.
+}
+
+struct RedisLookup {
+  # Values of Redis. The key is one STRING.
+  client @0 :UInt32;
+  # Index in Clients.
+  hash @1 :Bool;
+  # The values are hashes instead of strings.
+}
+
+struct HTTPLookup {
+  # Answers of an HTTP server. The key has the method, the path and any body, each a STRING.
+  client @0 :UInt32;
+  # Index in Clients.
+  mediaType @1 :Text;
+  # Of the body; empty without one.
+  parallel @2 :UInt64;
+  # Requests in flight.
+  fixed @3 :Bool;
+  # Method and path are constants, so no row can be at fault for them.
 }
 
 struct Generator {
@@ -2151,6 +2230,7 @@ struct Source {
     redisStreamSource @14 :RedisStreamSource;
     sqsSource @15 :SQSSource;
     pulsarSource @16 :PulsarSource;
+    postgresSource @17 :PostgresSource;
   }
 }
 
@@ -2169,6 +2249,18 @@ struct ProcessorOperation {
     guest @8 :Guest;
     inference @9 :Inference;
     join @10 :Join;
+    lookup @11 :Lookup;
+  }
+}
+
+struct LookupTarget {
+  # The system that a lookup asks.
+  union {
+    none @0 :Void;
+    # Refused where a value is required.
+    postgresLookup @1 :PostgresLookup;
+    redisLookup @2 :RedisLookup;
+    httpLookup @3 :HTTPLookup;
   }
 }
 

@@ -868,7 +868,7 @@ func CreateModel() *rapid.Generator[*statement.CreateModel] {
 func DrawCreateModel(t *rapid.T, depth int) *statement.CreateModel {
 	return &statement.CreateModel{
 		IfNotExists: rapid.Bool().Draw(t, "IfNotExists"),
-		Entity:      statement.Entity(rapid.Uint8Range(0, 17).Draw(t, "Entity")),
+		Entity:      statement.Entity(rapid.Uint8Range(0, 18).Draw(t, "Entity")),
 		Model:       modeltest.DrawModel(t, depth-1),
 		OrReplace:   rapid.Bool().Draw(t, "OrReplace"),
 		Short: canonicaltest.Maybe(t, "Short", depth > 0, func() *statement.Abbreviation {
@@ -943,7 +943,7 @@ func AlterModel() *rapid.Generator[*statement.AlterModel] {
 // DrawAlterModel draws a value that nests freely for depth levels.
 func DrawAlterModel(t *rapid.T, depth int) *statement.AlterModel {
 	return &statement.AlterModel{
-		Entity: statement.Entity(rapid.Uint8Range(0, 17).Draw(t, "Entity")),
+		Entity: statement.Entity(rapid.Uint8Range(0, 18).Draw(t, "Entity")),
 		Key:    *modeltest.DrawKey(t, depth-1),
 		Operations: canonicaltest.List(t, "Operations", 1, max(1, min(3, depth)), func() statement.Operation {
 			return DrawOperation(t, depth-1)
@@ -962,7 +962,7 @@ func DropModel() *rapid.Generator[*statement.DropModel] {
 // DrawDropModel draws a value that nests freely for depth levels.
 func DrawDropModel(t *rapid.T, depth int) *statement.DropModel {
 	return &statement.DropModel{
-		Entity:   statement.Entity(rapid.Uint8Range(0, 17).Draw(t, "Entity")),
+		Entity:   statement.Entity(rapid.Uint8Range(0, 18).Draw(t, "Entity")),
 		Key:      *modeltest.DrawKey(t, depth-1),
 		IfExists: rapid.Bool().Draw(t, "IfExists"),
 	}
@@ -1186,7 +1186,7 @@ func ShowCreate() *rapid.Generator[*statement.ShowCreate] {
 // DrawShowCreate draws a value that nests freely for depth levels.
 func DrawShowCreate(t *rapid.T, depth int) *statement.ShowCreate {
 	return &statement.ShowCreate{
-		Entity: statement.Entity(rapid.Uint8Range(0, 17).Draw(t, "Entity")),
+		Entity: statement.Entity(rapid.Uint8Range(0, 18).Draw(t, "Entity")),
 		Key:    *modeltest.DrawKey(t, depth-1),
 	}
 }
@@ -1269,7 +1269,7 @@ func DescribeModel() *rapid.Generator[*statement.DescribeModel] {
 // DrawDescribeModel draws a value that nests freely for depth levels.
 func DrawDescribeModel(t *rapid.T, depth int) *statement.DescribeModel {
 	return &statement.DescribeModel{
-		Entity: statement.Entity(rapid.Uint8Range(0, 17).Draw(t, "Entity")),
+		Entity: statement.Entity(rapid.Uint8Range(0, 18).Draw(t, "Entity")),
 		Key:    *modeltest.DrawKey(t, depth-1),
 		Bindings: canonicaltest.List(t, "Bindings", 0, max(0, min(3, depth)), func() statement.BranchBinding {
 			return *DrawBranchBinding(t, depth-1)
@@ -1910,6 +1910,38 @@ func DrawShowErrors(t *rapid.T, _ int) *statement.ShowErrors {
 	}
 }
 
+// RewindPoint draws values of any shape.
+func RewindPoint() *rapid.Generator[*statement.RewindPoint] {
+	return rapid.Custom(func(t *rapid.T) *statement.RewindPoint {
+		return DrawRewindPoint(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRewindPoint draws a value that nests freely for depth levels.
+func DrawRewindPoint(t *rapid.T, _ int) *statement.RewindPoint {
+	return &statement.RewindPoint{
+		Text:    canonicaltest.Text().Draw(t, "Text"),
+		Instant: rapid.Int64().Draw(t, "Instant"),
+	}
+}
+
+// RewindIngestor draws values of any shape.
+func RewindIngestor() *rapid.Generator[*statement.RewindIngestor] {
+	return rapid.Custom(func(t *rapid.T) *statement.RewindIngestor {
+		return DrawRewindIngestor(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRewindIngestor draws a value that nests freely for depth levels.
+func DrawRewindIngestor(t *rapid.T, depth int) *statement.RewindIngestor {
+	return &statement.RewindIngestor{
+		Name: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+		To: canonicaltest.Maybe(t, "To", depth > 0, func() *statement.RewindPoint {
+			return DrawRewindPoint(t, depth-1)
+		}),
+	}
+}
+
 // WrittenMode draws values of any shape.
 func WrittenMode() *rapid.Generator[statement.WrittenMode] {
 	return rapid.Custom(func(t *rapid.T) statement.WrittenMode {
@@ -2092,9 +2124,9 @@ func Statement() *rapid.Generator[statement.Statement] {
 
 // DrawStatement draws a value that nests freely for depth levels.
 func DrawStatement(t *rapid.T, depth int) statement.Statement {
-	variants := 58
+	variants := 59
 	if depth <= 0 {
-		variants = 46
+		variants = 47
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Statement") {
 	case 0:
@@ -2190,26 +2222,28 @@ func DrawStatement(t *rapid.T, depth int) statement.Statement {
 	case 45:
 		return DrawShowErrors(t, depth-1)
 	case 46:
-		return DrawCreateModel(t, depth-1)
+		return DrawRewindIngestor(t, depth-1)
 	case 47:
-		return DrawAlterModel(t, depth-1)
+		return DrawCreateModel(t, depth-1)
 	case 48:
-		return DrawDropModel(t, depth-1)
+		return DrawAlterModel(t, depth-1)
 	case 49:
-		return DrawResetState(t, depth-1)
+		return DrawDropModel(t, depth-1)
 	case 50:
-		return DrawShowCreate(t, depth-1)
+		return DrawResetState(t, depth-1)
 	case 51:
-		return DrawDescribeModel(t, depth-1)
+		return DrawShowCreate(t, depth-1)
 	case 52:
-		return DrawDescribeRelocation(t, depth-1)
+		return DrawDescribeModel(t, depth-1)
 	case 53:
-		return DrawLookup(t, depth-1)
+		return DrawDescribeRelocation(t, depth-1)
 	case 54:
-		return DrawRelocate(t, depth-1)
+		return DrawLookup(t, depth-1)
 	case 55:
-		return DrawGrantRight(t, depth-1)
+		return DrawRelocate(t, depth-1)
 	case 56:
+		return DrawGrantRight(t, depth-1)
+	case 57:
 		return DrawRevokeRight(t, depth-1)
 	default:
 		return DrawCreateToken(t, depth-1)

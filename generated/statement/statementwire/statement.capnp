@@ -81,6 +81,8 @@ enum Entity {
   # A JetStream source.
   redisStream @17;
   # A source that reads a Redis stream.
+  postgresPublication @18;
+  # A source that captures the changes of PostgreSQL.
 }
 
 enum BackupMode {
@@ -1063,6 +1065,22 @@ struct ShowErrors {
   # Form of the answer.
 }
 
+struct RewindPoint {
+  # Where a source begins again.
+  text @0 :Text;
+  # The written RFC 3339 instant.
+  instant @1 :Int64;
+  # Nanoseconds since 1970 UTC.
+}
+
+struct RewindIngestor {
+  # Makes an ingestor read its data again.
+  name @0 :Text;
+  # The ingestor.
+  to @1 :RewindPoint;
+  # All of its data when absent.
+}
+
 struct WrittenMode {
   # A publishing mode as SET MODE writes it.
   union {
@@ -1211,5 +1229,6 @@ struct Statement {
     showGraph @56 :ShowGraph;
     showTraffic @57 :ShowTraffic;
     showErrors @58 :ShowErrors;
+    rewindIngestor @59 :RewindIngestor;
   }
 }

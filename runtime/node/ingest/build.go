@@ -55,12 +55,17 @@ func New(ctx context.Context, env *operator.Environment, planned *revision.Node,
 		builder.Output(&plan.Routes[i], program.Schemas{Input: input, Metadata: builder.Metadata}, env.Wall)
 	}
 	work.refusals = newRefusalRoute(builder, work)
-	work.checksTime = plan.TimestampColumn != nil && (paced != nil || input.Fields[*plan.TimestampColumn].Nullable)
+	if dated := input.Fields; plan.TimestampColumn != nil {
+		if plan.TimestampMetadata {
+			dated = plan.Metadata
+		}
+		work.checksTime = paced != nil || dated[*plan.TimestampColumn].Nullable
+	}
 	if err := work.compileDecoder(input); err != nil {
 		builder.Fault(err)
 	}
 	builder.Fault(work.compileShown(input))
-	work.positions, work.headers = builder.ReadsMetadata, builder.ReadsHeaders
+	work.positions, work.headers = builder.ReadsMetadata || plan.TimestampMetadata, builder.ReadsHeaders
 	work.topic = revision.VisitSource[string](plan.Source, sourcePlace{env.Revision})
 	task, err := builder.Finish(work, env.Clock)
 	if err != nil {

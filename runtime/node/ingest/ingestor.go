@@ -347,7 +347,11 @@ func (n *ingestor) process(ctx context.Context, group *decoded) {
 // stamp takes the event time from a column. A record fails when it has none, or one that the clock
 // of a paced domain does not admit.
 func (n *ingestor) stamp(r *operator.Rows, group *decoded) {
-	times := group.columns[*n.plan.TimestampColumn].(*array.Timestamp)
+	columns := group.columns
+	if n.plan.TimestampMetadata {
+		columns = r.Frame.Metadata
+	}
+	times := columns[*n.plan.TimestampColumn].(*array.Timestamp)
 	stamps := make([]int64, r.Frame.Rows)
 	for row := range stamps {
 		stamps[row] = int64(times.Value(row))

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"nervix/generated/driver"
+	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/socket"
@@ -37,6 +38,14 @@ func (n *ingestor) makeSource(ctx context.Context, unit revision.Identity, notic
 	}
 	use := driver.UseSource(plan.Source)
 	var err error
+	if plan.Rewind != nil {
+		config.Rewound = *plan.Rewind
+	}
+	config.Codec, config.Schema = n.codec, env.Schema(n.codec.Schema)
+	config.Retained = func(bytes int64) {
+		labels := metric.TargetLabels{Domain: config.Domain, TargetKind: identity.Kind.String(), Target: identity.Name}
+		env.Metrics.RetainedWalBytes.With(labels).Set(float64(bytes))
+	}
 	config.Framing = connector.FramingOf(&env.Revision.Codecs[plan.Codec])
 	if use.Endpoint != nil {
 		config.Endpoint, config.Secrets = &env.Revision.Endpoints[*use.Endpoint], env.Secrets

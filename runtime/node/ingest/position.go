@@ -52,6 +52,7 @@ func positionColumns(fields []revision.Field, positions []connector.Position) []
 var metadataFields = map[string]func(array.Builder, *connector.Position){
 	"topic":   appendTopic,
 	"subject": appendTopic,
+	"table":   appendTopic,
 	"peer_addr": func(b array.Builder, p *connector.Position) {
 		if p.Topic == "" {
 			b.AppendNull()
@@ -61,7 +62,8 @@ var metadataFields = map[string]func(array.Builder, *connector.Position){
 	},
 	"partition": func(b array.Builder, p *connector.Position) { b.(*array.Int32Builder).UnsafeAppend(p.Partition) },
 	"offset":    func(b array.Builder, p *connector.Position) { b.(*array.Int64Builder).UnsafeAppend(p.Offset) },
-	"tombstone": func(b array.Builder, p *connector.Position) { b.(*array.BooleanBuilder).UnsafeAppend(p.Tombstone) },
+	"tombstone": appendTombstone,
+	"deleted":   appendTombstone,
 	"key": func(b array.Builder, p *connector.Position) {
 		if p.Key == nil || !utf8.Valid(p.Key) {
 			b.AppendNull()
@@ -84,6 +86,10 @@ var metadataFields = map[string]func(array.Builder, *connector.Position){
 			b.AppendNull()
 		}
 	},
+}
+
+func appendTombstone(b array.Builder, p *connector.Position) {
+	b.(*array.BooleanBuilder).UnsafeAppend(p.Tombstone)
 }
 
 // appendTopic mends a subject that is no text: NATS allows any bytes.

@@ -105,6 +105,11 @@ func (n *ingestor) observe(r *operator.Rows, positions []connector.Position) {
 	}
 	observeRuns(progress, positions, times, marks)
 	if marked {
+		for i := range positions {
+			if positions[i].Unordered {
+				marks[i] = watermark.None
+			}
+		}
 		for i, row := range r.Frame.Selection {
 			r.Marks[row] = marks[i]
 		}

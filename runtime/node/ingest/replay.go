@@ -3,6 +3,7 @@ package ingest
 import (
 	"context"
 	"slices"
+	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -94,6 +95,7 @@ func (n *Ingestor) Feed(ctx context.Context, r *Records, from int, arrived []int
 	if to > from {
 		part := r.group.slice(from, to)
 		part.arrived, part.counts = arrived, []int{part.rows}
+		n.work.describeFed(part)
 		if n.work.acknowledges() {
 			part.acks = []ack.Set{ack.Records(ack.NewRoot(part.rows, nil))}
 		} else {
@@ -106,6 +108,20 @@ func (n *Ingestor) Feed(ctx context.Context, r *Records, from int, arrived []int
 	n.work.sendRefused(ctx, r.group.refused[:count])
 	r.before, r.group.refused = r.before[count:], r.group.refused[count:]
 	n.work.host.WakeUp()
+}
+
+// inserted are the properties of a change that comes from a file.
+var inserted = []connector.Header{{Name: "operation", Value: "insert"}}
+
+// describeFed gives records from a file the metadata that they cannot do without. They were written when they arrived.
+func (n *ingestor) describeFed(part *decoded) {
+	_, captured := n.plan.Source.(*revision.PostgresSource)
+	if !captured && !n.plan.TimestampMetadata {
+		return
+	}
+	for i := range part.positions {
+		part.positions[i].Time, part.positions[i].Properties = time.Unix(0, part.arrived[i]), inserted
+	}
 }
 
 // FeedMisdated is Feed for rows whose times are wrong, and which the clock has passed all the same. They move no watermark.
@@ -170,11 +186,19 @@ func (n *Ingestor) LogsRefusals() bool {
 
 // DatedOtherwise reports whether TIMESTAMP AT names another column than the given one.
 func (n *Ingestor) DatedOtherwise(column uint32) bool {
-	own := n.work.plan.TimestampColumn
+	own := TimeField(n.work.plan)
 	return own != nil && *own != column
 }
 
 // DatedBy reports whether TIMESTAMP AT names a column.
 func (n *Ingestor) DatedBy(column uint32) bool {
-	return n.work.plan.TimestampColumn != nil && !n.DatedOtherwise(column)
+	return TimeField(n.work.plan) != nil && !n.DatedOtherwise(column)
+}
+
+// TimeField returns the decoded column that TIMESTAMP AT names; nil without one.
+func TimeField(plan *revision.Ingestor) *uint32 {
+	if plan.TimestampMetadata {
+		return nil
+	}
+	return plan.TimestampColumn
 }

@@ -87,7 +87,9 @@ export type Action =
   /** The domain starts. */
   | 'start'
   /** The domain stops. */
-  | 'stop';
+  | 'stop'
+  /** An ingestor reads its data again. */
+  | 'rewind';
 
 /** Names a definition. Two of different kinds may have one name. */
 export interface Key {
@@ -129,7 +131,7 @@ export interface Part extends Key {
   emit_each?: string;
   /** The key of a window processor with LATEST BY, which retains the newest row of each key instead. */
   latest_by?: string[];
-  /** Of a join: LATEST, ASOF or WITHIN. */
+  /** Of a join: LATEST, ASOF, WITHIN or LOOKUP. */
   match?: string;
   /** Of a relay. */
   schema?: string;
@@ -765,6 +767,8 @@ export interface Impact {
   https_listener_refresh: Key[];
   /** The emitters that are replaced without a drain. */
   forced?: Key[];
+  /** The steps that count or write the rows of a rewound ingestor again. */
+  counted_again?: Key[];
 }
 
 /** A failure of a transaction. */

@@ -1,0 +1,45 @@
+package planner
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"nervix/controlplane/registry"
+	"nervix/generated/model"
+	"nervix/generated/record"
+	"nervix/generated/revision"
+)
+
+// addRewind gives an ingestor that of its schedule.
+func addRewind(node *revision.Node, rewind *record.SourceRewind) {
+	if rewind != nil {
+		node.Plan.(*revision.Ingestor).Rewind = &revision.Rewind{Number: rewind.Number, At: rewind.At, StartVersion: rewind.StartVersion}
+		node.PlanIdentity = binary.BigEndian.AppendUint64(node.PlanIdentity, rewind.Number)
+	}
+}
+
+// rewound reports whether a step has a new rewind. A source learns of one only when it is opened.
+func rewound(before, after *revision.Node) bool {
+	next, is := after.Plan.(*revision.Ingestor)
+	return is && !next.Rewind.Equal(before.Plan.(*revision.Ingestor).Rewind)
+}
+
+// Recounted lists the steps that count or write a row again when an ingestor reads it again, in key order. A table only replaces its row.
+func Recounted(graph *registry.Graph, ingestor model.Key) []model.Key {
+	reached := graph.Downstream(ingestor)
+	keys := slices.DeleteFunc(slices.Clone(reached), func(key model.Key) bool {
+		found, _ := graph.Find(key)
+		switch m := found.(type) {
+		case *model.Join:
+			fed := slices.ContainsFunc(registry.Relays(m.Left.Inputs), func(relay model.Key) bool { return slices.Contains(reached, relay) })
+			return !fed && registry.TableInputs(m) != nil
+		case *model.WindowProcessor:
+			return m.Latest != nil
+		case *model.Correlator, *model.WASMProcessor, *model.Emitter:
+			return false
+		}
+		return true
+	})
+	slices.SortFunc(keys, registry.CompareKeys)
+	return keys
+}
