@@ -161,7 +161,7 @@ func (d *database) isUnwritten(ctx context.Context, e *pgconn.PgError) bool {
 	if !known {
 		written := make([]string, len(d.columns))
 		for i := range d.columns {
-			written[i] = `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(d.columns[i].name) + `"`
+			written[i] = `"` + quoteElement.Replace(d.columns[i].name) + `"`
 		}
 		values := [][]byte{[]byte(e.ConstraintName), []byte(e.TableName), []byte(e.SchemaName), []byte("{" + strings.Join(written, ",") + "}")}
 		rows := d.conn.ExecParams(ctx, unwrittenQuery, values, nil, nil, nil).Read().Rows

@@ -1,0 +1,88 @@
+package postgres
+
+import (
+	"context"
+	"time"
+
+	"nervix/runtime/clock"
+	"nervix/runtime/watermark"
+)
+
+// savePause lets the groups of a busy source share a save.
+const savePause = 20 * time.Millisecond
+
+// keepSaving saves and confirms what is settled. A position that has moved without a record is in no hurry.
+func (s *session) keepSaving(ctx context.Context) error {
+	tick := time.NewTicker(s.interval)
+	defer tick.Stop()
+	for confirmed := uint64(0); clock.Sleep(ctx, savePause); {
+		select {
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-s.ledger.moved:
+		case <-tick.C:
+		}
+		if err := s.ledger.save(ctx, s.timeout); err != nil {
+			return err
+		}
+		if saved := s.ledger.confirmed.Load(); saved != confirmed {
+			confirmed = saved
+			if err := s.stream.confirm(saved, false); err != nil {
+				return err
+			}
+		}
+	}
+	return context.Cause(ctx)
+}
+
+// keepAlive speaks to the server whatever else waits, because it ends a stream that is silent.
+func (s *session) keepAlive(ctx context.Context) error {
+	for clock.Sleep(ctx, s.interval) {
+		if err := s.stream.confirm(s.ledger.confirmed.Load(), true); err != nil {
+			return err
+		}
+	}
+	return context.Cause(ctx)
+}
+
+// keepLooking uses the query connection. A server that shuts down ends that, but waits for the stream to confirm all rows.
+func (s *session) keepLooking(ctx context.Context) error {
+	for inspected := time.Now(); clock.Sleep(ctx, pollInterval); {
+		if time.Since(inspected) >= s.interval {
+			inspected = time.Now()
+			if err := s.inspect(ctx); err != nil {
+				return err
+			}
+		}
+		if s.config.Progress.Watched() {
+			if err := s.survey(ctx); err != nil {
+				return err
+			}
+		}
+	}
+	return context.Cause(ctx)
+}
+
+// survey tells the progress whether the WAL has anything that is not settled.
+func (s *session) survey(ctx context.Context) error {
+	progress := s.config.Progress
+	if s.loading.Load() {
+		progress.Doubt()
+		return nil
+	}
+	report := progress.Survey()
+	// A server that hangs must not look like one that has nothing.
+	slow := time.AfterFunc(time.Second, func() { report([]int32{watermark.Unknown}) })
+	end, err := s.catalogue.flushed(ctx)
+	slow.Stop()
+	switch {
+	case err != nil:
+		return err
+	case s.ledger.current().Position >= end:
+		report(nil)
+		return nil
+	}
+	report([]int32{0})
+	s.ledger.beginLap(end, func() func() { return progress.Lap(0) })
+	return s.stream.confirm(s.ledger.confirmed.Load(), true)
+}
