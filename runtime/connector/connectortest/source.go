@@ -41,6 +41,8 @@ type SourcePeer struct {
 	Unanswered bool
 	// LastHeader tells that the system has one value for each name.
 	LastHeader bool
+	// Ordered tells that a failed record is repeated with all later ones.
+	Ordered bool
 	// Envelope is the bytes that the system adds to each record.
 	Envelope int
 }
@@ -300,9 +302,13 @@ func (s *sourceTest) deferred() {
 		s.expect(numbers(n + 1)...)
 	}
 	close(commit)
-	s.expect("0", "1", "0")
+	want := []string{"0", "1", "0"} // the failure doubles no other record
+	if s.peer.Ordered {
+		want = append(want, "1")
+	}
+	s.expect(want...)
 	s.send("2")
-	s.expect("0", "1", "0", "2") // the failure has doubled no other record
+	s.expect(append(want, "2")...)
 }
 
 // stall leaves the first delivery of a record without an outcome.

@@ -49,7 +49,7 @@ func (s *statement) writeDeletion(values []arrow.Array, rows []int32, room int) 
 		s.buffer = append(s.buffer, " OR TRUE"...)
 		for _, i := range s.key {
 			s.buffer = append(s.buffer, " AND "...)
-			if err := s.compare(i, " = ", values, row); err != nil {
+			if err := s.compare(i, " <=> ", values, row); err != nil {
 				return "", err
 			}
 		}

@@ -39,8 +39,8 @@ type database struct {
 	keys []int
 
 	conn *pgconn.PgConn
-	// types are the OIDs of the columns for which the statements were made on this connection.
-	types, statement, deletion string
+	// types are the OIDs of the columns for which the statement was made on this connection.
+	types, statement string
 	// arrays are the parameters of one statement. They lie in buffer. nulls tells that the rows of the transaction hold a null.
 	nulls   bool
 	arrays  [][]byte
@@ -112,7 +112,7 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	}
 	statement, deletes := d.statement, table.Deletes(d.plan.Conflict, columns, rows[0])
 	if deletes {
-		statement = d.deletion
+		statement = deletion(d.plan, d.columns, columns, rows)
 	}
 	d.nulls = false
 	d.repeats.reset(columns, d.columns, d.keys, rows)
@@ -155,7 +155,7 @@ func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32, pl
 	}
 	statement := insertion(&plan, d.columns)
 	if table.Deletes(d.plan.Conflict, columns, row) {
-		statement = d.deletion
+		statement = deletion(d.plan, d.columns, columns, []int32{row})
 	}
 	return d.judge(ctx, d.rollBack(ctx, statement, d.arrays, binaryFormat), true)
 }

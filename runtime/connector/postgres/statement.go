@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"nervix/generated/revision"
@@ -70,9 +71,7 @@ func (d *database) describe(ctx context.Context) error {
 	if err := errors.Join(d.warnOfCrashes(ctx), d.warnOfNoKey(ctx)); err != nil {
 		return err
 	}
-	if d.types, d.statement = list+precisions, insertion(d.plan, d.columns); d.plan.Conflict != nil && d.plan.Conflict.Deletes {
-		d.deletion = deletion(d.plan, d.columns)
-	}
+	d.types, d.statement = list+precisions, insertion(d.plan, d.columns)
 	return d.checkKey(ctx)
 }
 
@@ -108,13 +107,18 @@ func notOlder(conflict *revision.Conflict) string {
 	return "(stored." + column + " IS NULL OR stored." + column + " <= excluded." + column + ")"
 }
 
-// deletion returns the statement of OR DELETE. The other columns of such a row often hold nothing fit, so they stay texts.
-func deletion(plan *revision.PostgresSink, columns []column) string {
+// deletion returns the statement of OR DELETE for some rows. Their other columns often hold nothing fit, so they stay texts.
+func deletion(plan *revision.PostgresSink, columns []column, values []arrow.Array, rows []int32) string {
 	var conditions []string
 	columns = slices.Clone(columns)
 	for i, c := range columns {
 		if columns[i].cast = c.rounded; slices.Contains(plan.Conflict.Columns, c.name) {
-			conditions = append(conditions, "stored."+quote(c.name)+" = excluded."+quote(c.name))
+			stored, given := "stored."+quote(c.name), "excluded."+quote(c.name)
+			equal := stored + " = " + given
+			if slices.ContainsFunc(rows, table.NullsOf(values[i]).Has) { // IS NOT DISTINCT FROM could use no index
+				equal = "(" + equal + " OR " + stored + " IS NULL AND " + given + " IS NULL)"
+			}
+			conditions = append(conditions, equal)
 		} else if c.name == plan.Conflict.Newer {
 			conditions = append(conditions, notOlder(plan.Conflict))
 		} else {

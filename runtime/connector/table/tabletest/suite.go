@@ -126,6 +126,15 @@ func (s *Subject) deletions(t *testing.T) {
 		require.Equal(t, i == 0 || i == 2, reason != "", "row %d: %s", i, reason)
 	}
 	require.Equal(t, []string{"0", "2", "3"}, s.Must(t, "SELECT k FROM "+name+" ORDER BY k"))
+
+	// A null in a key equals only a null.
+	name = s.Create(t, "k bigint, j bigint, v bigint, UNIQUE (k, j)")
+	s.Must(t, "INSERT INTO "+name+" VALUES (NULL, 1, 1), (NULL, 2, 2), (1, NULL, 3), (1, 1, 4), (NULL, NULL, 5), (2, 2, 6)")
+	s.Open(t, Target{
+		Table: name, Conflict: &revision.Conflict{Columns: []string{"k", "j"}, Update: true, Deletes: true},
+		Columns: []revision.Field{Pair[0], Column("j", datatype.KindI64), Pair[1], Column("OR DELETE", datatype.KindBool)},
+	}).Store("[null,1,2]", "[1,null,2]", "[0,0,0]", "[true,true,true]")
+	require.Equal(t, []string{"2", "4", "5"}, s.Must(t, "SELECT v FROM "+name+" ORDER BY v"))
 }
 
 func (s *Subject) rounded(t *testing.T) {
