@@ -42,7 +42,7 @@ func (c connectors) LinesSink() connector.SinkOpener   { return c.folders.OpenLi
 func (connectors) HTTPSource() connector.SourceOpener       { return web.OpenPoll }
 func (connectors) HTTPSink() connector.SinkOpener           { return web.OpenSink }
 func (connectors) WebsocketsSource() connector.SourceOpener { return web.OpenSocket }
-func (connectors) PostgresSource() connector.SourceOpener   { return nil }
+func (connectors) PostgresSource() connector.SourceOpener   { return postgres.OpenSource }
 
 func (connectors) PrometheusSource() connector.SourceOpener { return web.OpenQuery }
 func (connectors) SentrySink() connector.SinkOpener         { return web.OpenSentry }

@@ -135,9 +135,8 @@ type SourceConfig struct {
 	Headers, Metadata bool
 	// Framing is what the codec allows.
 	Framing Framing
-	// Codec and its Schema let a source that knows the shape of its records refuse them as a whole. They may be nil.
-	Codec  *revision.Codec
-	Schema *revision.Schema
+	// Codec lets a source that knows the shape of its records refuse them as a whole; it may be nil.
+	Codec *revision.Codec
 	// Retained is told how many bytes the system keeps for the source; it may be nil.
 	Retained func(bytes int64)
 	// Signaling is the protocol of the endpoint or the client; nil without one.

@@ -17,8 +17,6 @@ type fixtures struct{ suite *testing.T }
 func (fixtures) ClientSource() SourceFixture { return nil }
 func (fixtures) ClientSink() SinkFixture     { return nil }
 
-func (fixtures) PostgresSource() SourceFixture { return nil }
-
 // connecting lets the wrapper of a fixture keep Connect. It is nil for a sink that did not open.
 func connecting(sink connector.Sink) connector.ConnectingSink {
 	whole, _ := sink.(connector.ConnectingSink)

@@ -39,7 +39,7 @@ func (f fixtures) PostgresSource() SourceFixture {
 				config.Client = &revision.Client{Name: "c", Settings: []revision.Setting{{Key: "addr", Value: database.URL(gate.Address)}}}
 				config.Source, config.Offsets = &revision.PostgresSource{Publication: name, Slot: name, WithoutSnapshot: true}, offsets
 				source, err := postgres.OpenSource(t.Context(), config)
-				return ofRows{source}, err
+				return captured{source}, err
 			},
 		}
 	}
@@ -49,17 +49,19 @@ type keptOffsets struct {
 	atomic.Pointer[checkpoint.Offsets]
 }
 
-func (k *keptOffsets) Load(context.Context) (*checkpoint.Offsets, error) { return k.Pointer.Load(), nil }
+func (k *keptOffsets) Load(context.Context) (*checkpoint.Offsets, error) {
+	return k.Pointer.Load(), nil
+}
 
 func (k *keptOffsets) Save(_ context.Context, offsets *checkpoint.Offsets) error {
 	k.Store(offsets)
 	return nil
 }
 
-// ofRows makes the only column of each row its record.
-type ofRows struct{ connector.Source }
+// captured makes the only column of each row its record.
+type captured struct{ connector.Source }
 
-func (s ofRows) Run(ctx context.Context, admission connector.Admission) error {
+func (s captured) Run(ctx context.Context, admission connector.Admission) error {
 	return s.Source.Run(ctx, onlyColumn{admission})
 }
 

@@ -28,7 +28,7 @@ type snapshot struct {
 	listed, turn time.Time
 	// blocked tells that the last chunk has met a lock.
 	blocked bool
-	pace         pace
+	pace    pace
 }
 
 // due reports whether a chunk may follow the present transaction.

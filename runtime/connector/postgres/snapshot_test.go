@@ -41,14 +41,14 @@ func TestCaptureKeepsItsRules(t *testing.T) {
 	postgrestest.Shutdown(db)
 	db.Start()
 	cases{
-		"the snapshot waits for running transactions":     (*rig).waitsForRunning,
+		"the snapshot waits for running transactions":      (*rig).waitsForRunning,
 		"unsaved changes get their offsets before a chunk": (*rig).catchesUpFirst,
-		"a chunk waits for the records before it":         (*rig).settlesFirst,
-		"a chunk sees what the stream has delivered":      (*rig).seesDelivered,
-		"the offsets of a chunk are used up":              (*rig).usesOffsetsUp,
-		"a chunk that was not safe is read again":         (*rig).repeatsAChunk,
-		"a large value is read when its update shows":     (*rig).readsLargeValues,
-		"a row is deleted between two readings":           (*rig).skipsAnUpdate,
+		"a chunk waits for the records before it":          (*rig).settlesFirst,
+		"a chunk sees what the stream has delivered":       (*rig).seesDelivered,
+		"the offsets of a chunk are used up":               (*rig).usesOffsetsUp,
+		"a chunk that was not safe is read again":          (*rig).repeatsAChunk,
+		"a large value is read when its update shows":      (*rig).readsLargeValues,
+		"a row is deleted between two readings":            (*rig).skipsAnUpdate,
 	}.run(t, db)
 	for seed := range *seeds {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) { newRig(t, db, usual).survives(uint64(seed)) })

@@ -314,7 +314,9 @@ func (r *rig) resumesATransaction() {
 // release stops the source, and waits until the server has noticed.
 func (r *rig) release() {
 	r.stop()
-	r.await("a free slot", func() bool { return len(r.sql("SELECT 1 FROM pg_replication_slots WHERE slot_name = '%' AND active")) == 0 })
+	r.await("a free slot", func() bool {
+		return len(r.sql("SELECT 1 FROM pg_replication_slots WHERE slot_name = '%' AND active")) == 0
+	})
 }
 
 func (r *rig) unconfirmed() {
