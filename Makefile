@@ -151,8 +151,9 @@ partitions: build ## Run the scenarios with a branch with 7 partitions, on one n
 	$(TEST) -count=1 '-run=^Test(DataFlow|Jobs|NoRecordIsLostWithItsNode)$$' ./tools/test/scenario -partitions=7
 	$(TEST) -count=1 '-run=^Test(DataFlow|Jobs)$$' ./tools/test/scenario -partitions=7 -nodes=3
 
-mutants: ## Take the invariants of replicas out one by one, and see their simulation fail
+mutants: ## Take the invariants of replicas and of change capture out one by one, and see their tests fail
 	./tools/gate/check/mutants ./runtime/replica TestCopiesSurviveFaults
+	./tools/gate/check/mutants ./runtime/connector/postgres TestCaptureKeepsItsRules
 
 scenarios-on-three: build ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 2' runs those that a change touches and a tenth
 	go test $(TESTFLAGS) -count=1 -run '^Test(DataFlow|ControlPlane|Disks|Jobs)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)
@@ -226,6 +227,13 @@ $(BIN)/mongodb:
 
 mongodb: build $(BIN)/mongodb ## Test the connector against MongoDB; KILLS=30 kills each side so often
 	MONGOD=$(abspath $(BIN))/mongodb/bin/mongod $(PART) -count=1
+
+$(BIN)/postgres:
+	$(CONDA) $(abspath $@) postgresql=18
+
+postgres: $(BIN)/postgres ## Test the connector against the newest PostgreSQL, where other targets use that of Debian
+	POSTGRES_BIN=$(abspath $(BIN))/postgres/bin $(TEST) -count=1 '-run=^Test(AgainstTheServer|Capture.*)$$|Conforms/POSTGRES' \
+	    ./runtime/connector/postgres ./runtime/connector/connectortest
 
 $(BIN)/rabbitmq:
 	$(CONDA) $(abspath $@) rabbitmq-server=4.2

@@ -14,9 +14,9 @@ groups:
   - title: What a graph promises
     pages: [delivery, event-time, limits]
   - title: Sources and sinks
-    pages: [programs, endpoints, http, websockets, kafka, nats, jetstream, mqtt, rabbitmq, pulsar, sqs, redis, redis-streams, zeromq, syslog, postgres, mysql, mongodb, clickhouse, objects, iceberg, prometheus, sentry]
+    pages: [programs, endpoints, http, websockets, kafka, nats, jetstream, mqtt, rabbitmq, pulsar, sqs, redis, redis-streams, zeromq, syslog, postgres, change-capture, mysql, mongodb, clickhouse, objects, iceberg, prometheus, sentry]
   - title: Recipes
-    pages: [errors-per-minute, kafka-totals, running-totals, webhook, opentelemetry, alert-once, enrich, join, dead-letters, fan-out, heartbeat, ranking, visits, late-data]
+    pages: [errors-per-minute, kafka-totals, running-totals, open-amounts, webhook, opentelemetry, alert-once, enrich, join, dead-letters, fan-out, heartbeat, ranking, visits, late-data]
   - title: The terminal client
     pages: [client, scripts]
   - title: Operating

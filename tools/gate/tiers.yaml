@@ -40,7 +40,7 @@
   tests:
     - packages: [./runtime/connector/connectortest, ./runtime/connector/mqtt, ./runtime/connector/redis, ./runtime/connector/servertest, ./runtime/guest/wire]
     - packages: [./runtime/connector/mysql, ./runtime/connector/postgres, ./runtime/connector/syslog, ./runtime/connector/web, ./runtime/connector/zeromq]
-      run: ^Test(AgainstTheServer|LoggerIsUnderstood|QueriesOfARealPrometheus|BothSidesAgreeWithLibzmq|AnotherTypeOfSocketIsNamed)$
+      run: ^Test(AgainstTheServer|Capture.*|LoggerIsUnderstood|QueriesOfARealPrometheus|BothSidesAgreeWithLibzmq|AnotherTypeOfSocketIsNamed)$
 - target: stores
   tier: ci
   lane: waiting
@@ -78,8 +78,9 @@
     - packages: [./gen/..., ./generated/...]
 - target: mutants
   tier: full
-  when: [runtime/replica/testdata]
+  when: [runtime/replica/testdata, runtime/connector/postgres]
   lane: computing
+  debian: [postgresql]
 - target: packaging
   tier: full
   when: [tools/pack]
@@ -149,6 +150,10 @@
 - target: mysql
   tier: full
   when: [runtime/connector/mysql]
+  lane: waiting
+- target: postgres
+  tier: full
+  when: [runtime/connector/postgres]
   lane: waiting
 - target: mongodb
   tier: full

@@ -40,8 +40,8 @@ var (
 	orderRow = []string{"123456", "Ada Lovelace", "1999.95", "2026-01-02 03:04:05.678+00", "t", `{"a b",c}`}
 	messages = [][]byte{
 		logged('B', uint64(100), uint64(0), uint32(7)),
-		logged('R', uint32(1), "public", "orders", 'd', uint16(6), '\x01', "id", uint32(20), int32(-1), '\x00', "customer", uint32(25), int32(-1),
-			'\x00', "amount", uint32(1700), int32(-1), '\x00', "at", uint32(1184), int32(-1), '\x00', "paid", uint32(16), int32(-1), '\x00', "tags", uint32(1009), int32(-1)),
+		logged('R', uint32(1), "public", "orders", 'd', uint16(6), '\x01', "id", uint32(20), uint32(0), '\x00', "customer", uint32(25), uint32(0),
+			'\x00', "amount", uint32(1700), uint32(0), '\x00', "at", uint32(1184), uint32(0), '\x00', "paid", uint32(16), uint32(0), '\x00', "tags", uint32(1009), uint32(0)),
 		logged('I', uint32(1), 'N', orderRow),
 		logged('U', uint32(1), 'K', []string{"1", "n", "n", "n", "n", "n"}, 'N', []string{"2", "u", "n", "n", "n", "{}"}),
 		logged('D', uint32(1), 'K', []string{"1", "n", "n", "n", "n", "n"}),

@@ -8,32 +8,39 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 
 	natsserver "github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
+
+	"nervix/runtime/connector/postgres/postgrestest"
+	"nervix/runtime/connector/table/tabletest"
 )
 
 // The addresses at which pages expect a broker.
 const (
-	pageKafka = "localhost:9092"
-	pageNats  = "nats://localhost:4222"
+	pageKafka    = "localhost:9092"
+	pageNats     = "nats://localhost:4222"
+	pagePostgres = "postgres://nervix:demo@localhost/shop"
 )
 
 var (
 	topicPattern   = regexp.MustCompile(`kcat -b \S+ -t (\S+)`)
 	kcatPattern    = regexp.MustCompile(`^kcat -b ` + pageKafka + ` -t (\S+) (?:-P -l (\S+)|-C -q -c (\d+)( -K :)?)$`)
 	natsPattern    = regexp.MustCompile(`^nats (?:pub (\S+) '(.*)'|sub (\S+) --raw &)$`)
+	psqlPattern    = regexp.MustCompile(`^psql shop (?:-q -f (\S+)|-(q|At) -c "(.*)")$`)
 	addressPattern = regexp.MustCompile(`'(?:bootstrap\.servers|addr|endpoint|schema\.registry\.url)' = '([^']*)'`)
 )
 
-// pageBrokers are the brokers of a page, in the test's process. The test also plays their tools, kcat and nats,
+// pageBrokers are the brokers of a page, in the test's process. The test also plays their tools, kcat, nats and psql,
 // so that no machine needs them.
 type pageBrokers struct {
-	kafka string
-	nats  *natsBroker
+	kafka    string
+	nats     *natsBroker
+	database *tabletest.Database
 }
 
 // startBrokers starts the brokers whose tools the page uses.
@@ -47,6 +54,9 @@ func (r *reader) startBrokers(page string) {
 		require.NoError(r.t, err)
 		r.t.Cleanup(cluster.Close)
 		r.brokers.kafka = cluster.ListenAddrs()[0]
+	}
+	if strings.Contains(page, "\n$ psql ") {
+		r.brokers.database = postgrestest.StartLogical(r.t)
 	}
 	if strings.Contains(page, "\n$ nats ") {
 		b := &natsBroker{options: natsserver.Options{Host: "127.0.0.1", Port: -1, NoSigs: true, NoLog: true}}
@@ -65,6 +75,9 @@ func (r *reader) withOwnBrokers(file block) string {
 	if r.brokers.nats != nil {
 		own[pageNats] = r.brokers.nats.server.ClientURL()
 	}
+	if r.brokers.database != nil {
+		own[pagePostgres] = strings.Replace(pagePostgres, "localhost", r.brokers.database.Address, 1)
+	}
 	text := file.text
 	for _, found := range addressPattern.FindAllStringSubmatch(text, -1) {
 		if address := own[found[1]]; address != "" {
@@ -74,6 +87,25 @@ func (r *reader) withOwnBrokers(file block) string {
 		}
 	}
 	return text
+}
+
+// psql runs statements, or repeats a query until it has the rows that the page shows.
+func (r *reader) psql(command, shown string) {
+	found := psqlPattern.FindStringSubmatch(command)
+	require.NotNil(r.t, found, "the test does not know this use of psql: %s", command)
+	text := found[3]
+	if found[1] != "" {
+		file, err := os.ReadFile(filepath.Join(r.folder, found[1]))
+		require.NoError(r.t, err)
+		text = string(file)
+	}
+	for end := time.Now().Add(patience); ; time.Sleep(glance) {
+		got := strings.Join(append(r.brokers.database.Must(r.t, text), ""), "\n")
+		if got == shown || found[2] != "At" || time.Now().After(end) {
+			require.Equal(r.t, shown, got, command)
+			return
+		}
+	}
 }
 
 // kcat produces the lines of a file, or returns the first records of a topic.

@@ -123,6 +123,8 @@ func (r *reader) enter(command, shown string) {
 		r.open(strings.TrimSuffix(command, " &"), shown)
 	case strings.HasPrefix(command, "kcat "):
 		r.compare(r.t, command, shown, r.kcat(command))
+	case strings.HasPrefix(command, "psql "):
+		r.psql(command, shown)
 	case strings.HasPrefix(command, "nats "):
 		r.nats(command, shown)
 	default:
