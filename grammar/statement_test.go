@@ -229,6 +229,12 @@ func expressStatement(t *rapid.T, s statement.Statement) bool {
 			s.Resume = false
 			expressPoint(s.At)
 		}
+	case *statement.RewindIngestor:
+		if s.To != nil {
+			point := &statement.StartPoint{Instant: s.To.Instant}
+			expressPoint(point)
+			s.To.Text, s.To.Instant = point.Text, point.Instant
+		}
 	case *statement.DescribeRelocation:
 		expressRelocation(t, &s.Relocation)
 	case *statement.Relocate:

@@ -18,6 +18,8 @@ type File struct {
 	Domain string
 	// Skipped lists the forms of the statements that say nothing of the domain, each once.
 	Skipped []string
+	// Rewinds names the ingestors that are to read their data again. The caller sets it: a file is applied again and again.
+	Rewinds []string
 
 	text   string
 	locate Locate

@@ -6,10 +6,13 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"nervix/controlplane/check"
+	"nervix/controlplane/planner"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/target"
 	"nervix/generated/document"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -75,10 +78,17 @@ func NewPlan(f *File, present *Domain) (*Plan, error) {
 			p.Warnings = append(p.Warnings, failure.Project(warnings)...)
 		}
 	}
-	change := quiesce.Classify(present.graph, target, present.running)
+	var rewound []model.Key
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(f.Rewinds))) {
+		rewound = append(rewound, model.Key{Kind: model.KindIngestor, Name: name})
+	}
+	change := quiesce.Classify(present.graph, target, present.running, rewound...)
 	p.planModels(target, change)
+	if err := p.planRewinds(rewound); err != nil {
+		return nil, err
+	}
 	p.planUnused(f, target)
-	p.assess(target, change)
+	p.assess(target, change, rewound...)
 	p.planLifecycle(f.lifecycle)
 	return p, nil
 }
@@ -152,6 +162,27 @@ func (p *Plan) planModels(target *registry.Graph, change *quiesce.Result) {
 	}
 }
 
+// planRewinds follows the models at once, so that both are one change.
+func (p *Plan) planRewinds(ingestors []model.Key) error {
+	for _, key := range ingestors {
+		rewind := &statement.RewindIngestor{Name: key.Name}
+		if err := target.Rewind(p.target, rewind); err != nil {
+			return err
+		}
+		p.Transaction = append(p.Transaction, rewind)
+		var names []string
+		for _, step := range planner.Recounted(p.Present.graph, p.target, key) {
+			names = append(names, step.Kind.Text()+" "+step.Name)
+		}
+		change := document.Change{Action: document.ActionRewind, Kind: key.Kind.Text(), Name: key.Name}
+		if names != nil {
+			change.Note = "its rows count again in " + strings.Join(names, ", ")
+		}
+		p.show(change)
+	}
+	return nil
+}
+
 // planUnused drops the resources that the file neither declares nor uses.
 func (p *Plan) planUnused(f *File, target *registry.Graph) {
 	for _, name := range slices.Sorted(maps.Keys(p.Present.contents)) {
@@ -175,6 +206,7 @@ func (p *Plan) planLifecycle(wanted statement.Statement) {
 	default:
 		change.Action, p.Transaction = document.ActionStop, slices.Insert(p.Transaction, 0, wanted)
 		p.Difference.Level, p.Difference.Paused = model.LevelDomainPause.String(), nil
+		change.Note = strings.Join(registry.UnreadSlots(p.target.Models()...), " ")
 	}
 	p.show(change)
 }

@@ -21,7 +21,7 @@ import (
 )
 
 // assess notes what the change pauses and whose state it ends.
-func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
+func (p *Plan) assess(target *registry.Graph, change *quiesce.Result, rewound ...model.Key) {
 	d, base := &p.Difference, p.Present.graph
 	d.Level = change.Level.String()
 	for _, key := range change.Scope.Nodes {
@@ -44,15 +44,17 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
 		if carry.Added != nil {
 			p.Restarts = append(p.Restarts, Restart{diagram.Key(key), carry.Added, carry.Lost})
 		}
-		switch at := p.changeAt(key); {
+		switch at, slot := p.changeAt(key), registry.LeftSlot(base, target, key); {
 		case at < 0:
+		case slot != nil:
+			d.Changes[at].Note = slot[0]
 		case carry.AddsNulls():
 			d.Changes[at].Note = "open windows keep their rows, in which a new argument is null"
 		case carry.Added != nil:
 			d.Changes[at].Note = "its groups stay, and a new aggregate counts only the rows from now on; " + planner.QuietGroups
 		}
 	}
-	for _, key := range planner.EmptyTables(base, target) {
+	for _, key := range planner.EmptyTables(base, target, rewound...) {
 		if at := p.changeAt(key); at >= 0 {
 			d.Changes[at].Note = statename.EmptyTable
 		}

@@ -107,6 +107,10 @@ func TestWarningsOfJoinsAndTables(t *testing.T) {
 		return "CREATE CLIENT c TYPE KAFKA CONFIG {'bootstrap.servers' = 'h:1', 'auto.offset.reset' = '" + reset + "'};" +
 			"CREATE INGESTOR t FROM KAFKA c TOPIC t OFFSET BY DOMAIN " + tombstones + fields + "INTO t;"
 	}
+	changes := func(snapshot, set string) string {
+		return "CREATE CLIENT c TYPE POSTGRES CONFIG {'addr' = 'postgres://u@h/d'};" +
+			"CREATE INGESTOR t FROM POSTGRES c PUBLICATION p SLOT s " + snapshot + fields + "INTO t INHERIT ALL " + set + ";"
+	}
 	join := func(right, match string) string {
 		return "CREATE JOIN j FROM l WITH " + right + " ON k = right.k MATCH " + match + " ON MISSING DROP INTO j;"
 	}
@@ -125,6 +129,10 @@ func TestWarningsOfJoinsAndTables(t *testing.T) {
 		topic("earliest", "") + join("t", "LATEST"):                    "ingestor 't' skips tombstones",
 		topic("earliest", "") + fmt.Sprintf(again, "t", "LATEST BY k"): "ingestor 't' skips tombstones",
 		topic("latest", "") + join("t", "WITHIN 1m AFTER"):             "valid",
+
+		changes("", "SET gone = metadata.deleted") + join("t", "LATEST"):                 "valid",
+		changes("WITHOUT SNAPSHOT", "SET gone = metadata.deleted") + join("t", "LATEST"): "skips the rows that its tables already hold",
+		changes("", "") + join("t", "LATEST"):                                            "passes a delete on like any other row",
 
 		join("r WHERE n > 0", "LATEST"):                                                      "a WHERE of join 'j' reads 'n'",
 		join("r WHERE k != ''", "LATEST"):                                                    "valid",

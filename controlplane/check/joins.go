@@ -101,7 +101,7 @@ func (t *table) follow(relay model.Key) {
 		case *model.Ingestor:
 			t.tested(output.From, predicates(writer, route))
 			t.source(writer)
-		case *model.Junction, *model.Reingestor, *model.Deduplicator, *model.Reorderer, *model.Inferencer:
+		case *model.Junction, *model.Reingestor, *model.Deduplicator, *model.Reorderer, *model.Inferencer, *model.LookupJoin:
 			t.tested(output.From, predicates(writer, route))
 			for _, input := range t.graph.Feeds(output.From) {
 				t.follow(input.From)
@@ -122,13 +122,32 @@ func (t *table) tested(step model.Key, conditions []model.Expression) {
 	}
 }
 
-// source warns of a Kafka ingestor that leaves records of its topic out.
+// source warns of an ingestor that leaves rows out, or does not tell of their end.
 func (t *table) source(m *model.Ingestor) {
-	kafka, is := m.Source.(*model.KafkaSource)
-	if !is || t.seen[m.ModelKey()] {
+	if t.seen[m.ModelKey()] {
 		return
 	}
 	t.seen[m.ModelKey()] = true
+	switch source := m.Source.(type) {
+	case *model.KafkaSource:
+		t.topic(m, source)
+	case *model.PostgresSource:
+		t.publication(m, source)
+	}
+}
+
+func (t *table) publication(m *model.Ingestor, source *model.PostgresSource) {
+	if source.WithoutSnapshot {
+		t.warn("ingestor '"+m.Name+"' skips the rows that its tables already hold", "leave WITHOUT SNAPSHOT out")
+	}
+	var read []string
+	model.Expressions(m, func(_ string, e model.Expression) { read = append(read, fieldsOf(e, model.ScopeMetadata)...) })
+	if !slices.Contains(read, "deleted") && !slices.Contains(read, "operation") {
+		t.warn("ingestor '"+m.Name+"' passes a delete on like any other row, so a deleted key stays", "SET gone = metadata.deleted in its route, and write DELETE WHEN gone")
+	}
+}
+
+func (t *table) topic(m *model.Ingestor, kafka *model.KafkaSource) {
 	found, _ := t.graph.Find(model.Key{Kind: model.KindClient, Name: kafka.Client})
 	if client, is := found.(*model.Client); is && !readsFromStart(client) {
 		t.warn("ingestor '"+m.Name+"' skips the records that its topic already holds", "add 'auto.offset.reset' = 'earliest' to the CONFIG of client '"+client.Name+"'")

@@ -87,6 +87,8 @@ func awaitedEmitters(graph *registry.Graph, from model.Key, seen map[model.Key]b
 			onward = !next.Detached
 		case *model.Inferencer:
 			onward = !next.Detached
+		case *model.LookupJoin:
+			onward = !next.Detached
 		}
 		if onward {
 			emitters = append(emitters, awaitedEmitters(graph, relation.To, seen)...)

@@ -34,8 +34,8 @@ func (d *domain) rewind(s *statement.RewindIngestor) error {
 	if err := d.needs(key, "name"); err != nil {
 		return err
 	}
-	if ingestor, ok := certain[*model.Ingestor](d, key); ok {
-		return target.Rewind(ingestor, s.To != nil)
+	if _, ok := certain[*model.Ingestor](d, key); ok {
+		return target.Rewind(d.graph, s)
 	}
 	return nil
 }

@@ -146,7 +146,7 @@ func versionsBefore(graph *registry.Graph, m model.Model, tested []string, seen 
 						found = append(found, versions{writer, own.Set, own.Ranking, true, slices.Concat(tested, fieldsIn(own.Where))})
 					}
 				}
-			case *model.Junction, *model.Reingestor, *model.Deduplicator, *model.Reorderer, *model.Inferencer, *model.Join:
+			case *model.Junction, *model.Reingestor, *model.Deduplicator, *model.Reorderer, *model.Inferencer, *model.Join, *model.LookupJoin:
 				for _, v := range versionsBefore(graph, writer, slices.Concat(tested, conditions(writer, route)), seen) {
 					v.direct = false
 					found = append(found, v)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"nervix/controlplane/registry"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -72,6 +73,7 @@ func dropDomain(v *state.View, e *record.Execution) (record.Effect, record.Outco
 		// The files are the operator's, and often a mount that cannot be written.
 		lines = append(lines, "its secrets stay in the folder '"+drop.Name+"' of --secrets-dir; remove it before the name is used again")
 	}
+	lines = append(lines, registry.UnreadSlots(d.Schedule.Models...)...)
 	return &record.DomainRemoval{Domain: drop.Name, Base: d.Record.Revision}, record.Outcome{Lines: lines}, nil
 }
 

@@ -177,6 +177,7 @@ var routes = []struct {
 	{"START;", statement.ClassEffect, "", ""},
 	{"STOP;", statement.ClassEffect, "", failure.CodeInvalidStatement},
 	{"RESET WASM PROCESSOR x STATE FOR UNBRANCHED;", statement.ClassEffect, failure.CodeUnknownModel, failure.CodeInvalidStatement},
+	{"REWIND INGESTOR x;", statement.ClassEffect, failure.CodeUnknownModel, failure.CodeInvalidStatement},
 	{"CREATE DOMAIN other;", statement.ClassAdmin, "", failure.CodeNotQueueable},
 	{"DROP DOMAIN other;", statement.ClassAdmin, "", failure.CodeNotQueueable},
 	{"CREATE USER u WITH PASSWORD 'p';", statement.ClassAdmin, "", failure.CodeNotQueueable},

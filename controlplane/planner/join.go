@@ -64,11 +64,8 @@ func orZero(span *model.Duration) int64 {
 // lookupJoin plans a processor that saves nothing.
 func (t *tables) lookupJoin(m *contract.LookupJoin) *revision.Processor {
 	operation := &revision.Lookup{
-		Target: model.VisitLookupTarget[revision.LookupTarget](m.Model.Target, targetLowering{t, m.MediaType}), Key: t.values(m.Key),
+		Target: model.VisitLookupTarget[revision.LookupTarget](m.Model.Target, targetLowering{t, m.MediaType}), Key: t.values(m.Key), KeyTypes: types(m.Key),
 		Codec: t.codec(m.Model.Codec), Cache: orZero(m.Model.Cache), KeepsMissing: m.Model.Missing == nil, MissingRelay: t.timeout(&m.Left),
-	}
-	for _, value := range m.Key {
-		operation.KeyTypes = append(operation.KeyTypes, value.Facts().Type)
 	}
 	lowered := &revision.Processor{
 		Detached: m.Model.Detached, Schema: t.schema(m.Left.Inputs[0].Relay.Model.Schema), Operation: operation, Inputs: t.inputs(m.Left.Inputs, m.Left.Collect),
@@ -100,11 +97,15 @@ func (l targetLowering) VisitHTTPLookup(m *model.HTTPLookup) revision.LookupTarg
 	return &revision.HTTPLookup{Client: l.client(m.Client), MediaType: l.mediaType, Parallel: m.Parallel, Fixed: fixed(m.Method, m.Path)}
 }
 
-// EmptyTables lists the joins and windows whose table begins anew with a change, behind an ingestor that was there before.
-func EmptyTables(before, after *registry.Graph) (keys []model.Key) {
+// EmptyTables lists the joins and windows whose table begins anew with a change, behind an ingestor that was there before
+// and is not rewound.
+func EmptyTables(before, after *registry.Graph, rewound ...model.Key) (keys []model.Key) {
 	existed := func(key model.Key) bool {
 		_, is := before.Find(key)
 		return is
+	}
+	goesOn := func(step model.Key) bool {
+		return step.Kind == model.KindIngestor && existed(step) && !slices.Contains(rewound, step)
 	}
 	for _, m := range after.Models() {
 		key, table := m.ModelKey(), registry.TableInputs(m)
@@ -114,7 +115,7 @@ func EmptyTables(before, after *registry.Graph) (keys []model.Key) {
 		if _, continues := Continues(before, after, key); continues && existed(key) {
 			continue
 		}
-		if slices.ContainsFunc(after.Upstream(registry.Relays(table)...), func(step model.Key) bool { return step.Kind == model.KindIngestor && existed(step) }) {
+		if slices.ContainsFunc(after.Upstream(registry.Relays(table)...), goesOn) {
 			keys = append(keys, key)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"nervix/controlplane/planner"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry/registrytest"
+	"nervix/generated/datatype"
 	"nervix/generated/model"
 	"nervix/generated/revision"
 	"nervix/generated/statement"
@@ -90,4 +91,25 @@ CREATE RELAY others (id I64) BRANCHED BY b;`)
 	require.Equal(t, [2]int{3, 1}, [2]int{before, after})
 	require.Equal(t, model.LevelDomainPause, quiesce.Classify(apart, together, true).Level)
 	require.Equal(t, model.LevelDomainPause, quiesce.Classify(together, apart, true).Level)
+}
+
+func TestALookupIsPlannedWithoutState(t *testing.T) {
+	const clients = `CREATE CLIENT db TYPE POSTGRES CONFIG {'addr' = 'postgres://u@h/d'}; CREATE CLIENT web TYPE HTTP CONFIG {'endpoint' = 'http://h'};`
+	planned := func(target, rest string) *revision.Lookup {
+		node := nodeNamed(plan(t, sides+clients+"CREATE JOIN j FROM orders WITH "+target+" DECODE JSON (n I64) "+rest+" INTO joined INHERIT id;"), "j")
+		require.Nil(t, node.State)
+		return node.Plan.(*revision.Processor).Operation.(*revision.Lookup)
+	}
+	table := planned("POSTGRES db TABLE t KEY {'b' = shop, 'a' = id}", "CACHE 2s ON MISSING SEND TO unknown")
+	require.Equal(t, []string{"b", "a"}, table.Target.(*revision.PostgresLookup).Columns)
+	require.Equal(t, []datatype.Type{{Kind: datatype.KindString}, {Kind: datatype.KindI64}}, table.KeyTypes)
+	require.EqualValues(t, 2e9, table.Cache)
+	require.NotNil(t, table.MissingRelay)
+
+	get := planned("HTTP web PATH '/' || shop", "ON MISSING NULL")
+	require.Equal(t, &revision.HTTPLookup{Client: get.Target.(*revision.HTTPLookup).Client, Parallel: 16}, get.Target)
+	require.True(t, get.KeepsMissing)
+	post := planned("HTTP web PATH '/' BODY to_json(shop) PARALLEL MAX 2", "ON MISSING DROP")
+	require.Equal(t, &revision.HTTPLookup{Client: post.Target.(*revision.HTTPLookup).Client, MediaType: "application/json", Parallel: 2, Fixed: true}, post.Target)
+	require.Equal(t, datatype.KindString, post.KeyTypes[2].Kind)
 }

@@ -24,10 +24,14 @@ func rewound(before, after *revision.Node) bool {
 	return is && !next.Rewind.Equal(before.Plan.(*revision.Ingestor).Rewind)
 }
 
-// Recounted lists the steps that count or write a row again when an ingestor reads it again, in key order. A table only replaces its row.
-func Recounted(graph *registry.Graph, ingestor model.Key) []model.Key {
+// Recounted lists the steps that count or write a row again when an ingestor reads it again, in key order. A table only
+// replaces its row, and a step that was not there before gets it for the first time.
+func Recounted(before, graph *registry.Graph, ingestor model.Key) []model.Key {
 	reached := graph.Downstream(ingestor)
 	keys := slices.DeleteFunc(slices.Clone(reached), func(key model.Key) bool {
+		if _, existed := before.Find(key); !existed {
+			return true
+		}
 		found, _ := graph.Find(key)
 		switch m := found.(type) {
 		case *model.Join:

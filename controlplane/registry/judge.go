@@ -48,6 +48,7 @@ func (b *batch) validate(keys []model.Key) {
 	b.collisions()
 	b.conflicts()
 	b.cycles(keys)
+	b.sharedSlots(keys)
 }
 
 // inUse reports the dropped models that others still require.

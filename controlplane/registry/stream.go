@@ -96,7 +96,7 @@ func (b *batch) cycles(changed []model.Key) {
 		return
 	}
 	for _, key := range b.graph.Upstream(changed...) {
-		if key.Kind == model.KindJoin && slices.Contains(b.graph.Upstream(key), key) {
+		if b.graph.JoinsSides(key) && slices.Contains(b.graph.Upstream(key), key) {
 			b.add(violated(key, "name", &failure.InvalidJoin{
 				Reason: "the rows that leave join '" + key.Name + "' come back to it, so it would wait for itself",
 				Advice: "send them to a relay that leads to neither of its sides",

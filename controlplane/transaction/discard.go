@@ -21,7 +21,7 @@ func (r *Inspection) CountDiscards(retained func(model.Key) int) {
 	keys := slices.Compact(slices.SortedFunc(slices.Values(r.emptied), registry.CompareKeys))
 	if len(r.changes) > 0 {
 		keys = r.changes[0].Base.Keys()
-		r.EmptyTables = planner.EmptyTables(r.changes[0].Base, r.changes[len(r.changes)-1].Candidate)
+		r.EmptyTables = planner.EmptyTables(r.changes[0].Base, r.changes[len(r.changes)-1].Candidate, r.rewound...)
 	}
 	for _, key := range keys {
 		rows, ends, nulls, adds := retained(key), slices.Contains(r.emptied, key), false, false

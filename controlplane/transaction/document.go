@@ -66,6 +66,7 @@ func impactOf(i record.Impact) document.Impact {
 		Created: keysOf(i.Created), Dropped: keysOf(i.Dropped), Changed: changed, Moved: keysOf(i.Moved), Gates: gatesOf(i.Gates),
 		Ingestors: i.Ingestors, Paused: keysOf(i.Paused), Flushed: keysOf(i.Flushed), Activated: keysOf(i.Activated),
 		Rebuilt: keysOf(i.Rebuilt), Purged: keysOf(i.Purged), Refreshed: keysOf(i.Refreshed), Forced: keysOf(i.Forced),
+		Recounted: keysOf(i.Recounted),
 	}
 }
 

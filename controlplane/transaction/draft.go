@@ -77,9 +77,9 @@ func (d *Draft) Append(s statement.Statement) (record.Outcome, error) {
 
 // beginStep settles the steps before that of the last statement, and opens its run if it has one.
 func (d *Draft) beginStep(last int) error {
-	first := last
-	for first > d.first && joins(d.statements[first]) && joins(d.statements[first-1]) {
-		first--
+	first := d.first
+	for next := stepEnd(d.statements, first); next <= last; next = stepEnd(d.statements, first) {
+		first = next
 	}
 	if err := d.settled.steps(d.statements, d.first, first); err != nil {
 		return err
@@ -166,7 +166,7 @@ func (r *openRun) answer(o registry.Outcome) (outcome record.Outcome, certain bo
 	case len(r.pausingEntities) > 0:
 		level = model.LevelEntityPause
 	}
-	outcome = modelOutcome(r.models.Graph(), o)
+	outcome = modelOutcome(r.base.graph, r.models.Graph(), o)
 	AddLevel(&outcome, record.StepKindModels, level, moved)
 	members := r.base.in.Members
 	mayGather := len(members.Live)+len(members.Away) > 1 && (len(r.colocating) > 0 || r.base.domain.Placement == model.PlacementPolicyRequireColocation)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"nervix/controlplane/quiesce"
+	"nervix/controlplane/registry"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction/topology"
@@ -51,7 +52,11 @@ func (s effectStep) lifecycle(to record.Lifecycle, how statement.StartDomain) er
 	}
 	s.found(&step, s.graph, topology.Operation{Number: uint32(s.at + 1)})
 	s.plan.Steps = append(s.plan.Steps, step)
-	s.plan.Outcomes = append(s.plan.Outcomes, record.Outcome{Lines: []string{lifecycleText(s.domain.Name, to)}})
+	lines := []string{lifecycleText(s.domain.Name, to)}
+	if to == record.LifecycleStop {
+		lines = append(lines, registry.UnreadSlots(s.schedule.Models...)...)
+	}
+	s.plan.Outcomes = append(s.plan.Outcomes, record.Outcome{Lines: lines})
 	s.advance(next, s.schedule.Models)
 	return nil
 }

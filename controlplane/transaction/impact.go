@@ -75,7 +75,7 @@ func (r *Report) Content(v *state.View, steps []record.Step) []record.Topology {
 
 // Impact returns what a step was planned to touch, in the form that is stored and shown.
 func (s *Step) Impact() record.Impact {
-	impact := record.Impact{Kind: s.Kind, Subject: s.Subject, Moved: s.Moved, Recounted: s.recounted}
+	impact := record.Impact{Kind: s.Kind, Subject: s.Subject, Moved: s.Moved, Recounted: s.rewinds.recounted}
 	if s.Change == nil {
 		s.lifecycle(&impact)
 		return impact

@@ -52,6 +52,8 @@ type Inspection struct {
 	EmptyTables []model.Key
 	changes     []*topology.Step
 	emptied     []model.Key
+	// rewound are the ingestors that read their data again behind the last change.
+	rewound []model.Key
 }
 
 // OperationReport is what one operation contributes.
@@ -125,6 +127,10 @@ func (r *Inspection) plan(in Inputs, t *record.Transaction) error {
 		if s := &plan.Steps[i]; r.Complete && s.Change != nil && s.graphs != nil {
 			r.changes = append(r.changes, s.graphs)
 		}
+		if change := plan.Steps[i].Change; change != nil && !change.Unchanged() {
+			r.rewound = nil // what they have read by then is past
+		}
+		r.rewound = append(r.rewound, plan.Steps[i].rewinds.ingestors...)
 		r.emptied = append(r.emptied, plan.Steps[i].emptied...)
 	}
 	report, err := plan.Report()

@@ -26,7 +26,7 @@ func kindText(kind model.Kind) string {
 }
 
 // modelOutcome returns the result of one model statement.
-func modelOutcome(graph *registry.Graph, o registry.Outcome) record.Outcome {
+func modelOutcome(base, graph *registry.Graph, o registry.Outcome) record.Outcome {
 	domain := graph.Domain()
 	text := fmt.Sprintf("stored model '%s' in domain '%s'", o.Key.Name, domain)
 	switch {
@@ -57,6 +57,7 @@ func modelOutcome(graph *registry.Graph, o registry.Outcome) record.Outcome {
 		}
 	}
 	lines = slices.Concat(lines, listed("implied", made), listed("also replaced", replaced), listed("no longer used", o.Unused(graph)))
+	lines = append(lines, registry.LeftSlot(base, graph, o.Key)...)
 	if stored, exists := graph.Find(o.Key); exists && !o.Dropped && !o.AlreadyExisted {
 		for _, warning := range clientcheck.Warnings(stored) {
 			lines = append(lines, "warning: "+clientcheck.Text(warning))
@@ -98,6 +99,8 @@ func Summarize(s statement.Statement) (string, *model.Key) {
 		return about("DROP", s.Key)
 	case *statement.RebindResource:
 		return s.Form() + " " + s.Resource, &model.Key{Kind: model.KindResource, Name: s.Resource}
+	case *statement.RewindIngestor:
+		return s.Form() + " " + s.Name, &model.Key{Kind: model.KindIngestor, Name: s.Name}
 	case *statement.CreateResource:
 		return s.Form() + " " + s.Name, nil
 	case *statement.DropResource:

@@ -74,8 +74,7 @@ type Step struct {
 	owners *record.DomainSchedule
 	// emptied are the relays whose rows a START ends.
 	emptied []model.Key
-	// recounted are the steps that count or write the rows of a rewound ingestor again.
-	recounted []model.Key
+	rewinds rewinds
 }
 
 // Complete adds to the result of the last statement of a step what its change pauses.
@@ -183,10 +182,7 @@ type simulation struct {
 // steps plans the statements from first up to end, which are boundaries of steps.
 func (s *simulation) steps(statements []statement.Statement, first, end int) (err error) {
 	for first < end && err == nil {
-		next := first + 1
-		for next < end && joins(statements[first]) && joins(statements[next]) {
-			next++
-		}
+		next := stepEnd(statements[:end], first)
 		switch only := statements[first].(type) {
 		case statement.ModelStatement:
 			err = s.models(first, statements[first:next], next == len(statements))
@@ -198,6 +194,21 @@ func (s *simulation) steps(statements []statement.Statement, first, end int) (er
 		first = next
 	}
 	return err
+}
+
+// stepEnd returns the end of the step that begins at a statement.
+func stepEnd(statements []statement.Statement, first int) int {
+	next := first + 1
+	if !joins(statements[first]) {
+		return next
+	}
+	for next < len(statements) && joins(statements[next]) {
+		next++
+	}
+	for next < len(statements) && isRewind(statements[next]) {
+		next++
+	}
+	return next
 }
 
 // joins reports whether a statement forms one step with such statements next to it. REBIND RESOURCE is a
@@ -233,9 +244,12 @@ func (s *simulation) members() scheduler.Members {
 	return members
 }
 
-// models plans a run of model statements as one change.
-func (s *simulation) models(first int, run []statement.Statement, final bool) error {
-	options := s.options()
+// models plans a run of model statements, and the rewinds at its end, as one change.
+func (s *simulation) models(first int, whole []statement.Statement, final bool) error {
+	run, options := whole, s.options()
+	if at := slices.IndexFunc(whole, isRewind); at >= 0 {
+		run, final = whole[:at], false // no later statement joins the run
+	}
 	candidate, err := s.graph.Apply(run, options)
 	if err != nil && final && s.in.Provisional {
 		s.plan.Incomplete = firstLine(err)
@@ -250,26 +264,35 @@ func (s *simulation) models(first int, run []statement.Statement, final bool) er
 	if err != nil {
 		return err
 	}
+	rewinds, err := s.rewind(first+len(run), whole[len(run):], candidate.Graph, placed)
+	if err != nil {
+		return err
+	}
 	moved := scheduler.Moved(s.schedule, placed)
 	running := s.domain.Status == record.DomainStatusRunning
-	step := Step{First: first, Last: first + len(run) - 1, Change: quiesce.Classify(s.graph, candidate.Graph, running, moved...), Moved: moved}
+	step := Step{First: first, Last: first + len(whole) - 1, Moved: moved, rewinds: rewinds}
+	step.Change = quiesce.Classify(s.graph, candidate.Graph, running, slices.Concat(moved, rewinds.ingestors)...)
 	step.Level = step.Change.Level
+	if len(run) == 0 {
+		step.Kind, step.Subject = record.StepKindRewind, rewinds.ingestors[0].Name
+	}
 	if err := cmp.Or(s.force(step.Change, run), s.splittable(step.Change, candidate.Graph)); err != nil {
 		if !final || !s.in.Provisional {
 			return err
 		}
 		s.plan.Incomplete = firstLine(err)
 	}
-	s.found(&step, candidate.Graph, operations(first, candidate.Outcomes)...)
+	s.found(&step, candidate.Graph, append(operations(first, candidate.Outcomes), rewinds.operations...)...)
 	if running && !step.Change.Unchanged() {
 		if err := s.executable(candidate.Graph); err != nil {
 			return err
 		}
 	}
 	for _, outcome := range candidate.Outcomes {
-		s.plan.Outcomes = append(s.plan.Outcomes, modelOutcome(candidate.Graph, outcome))
+		s.plan.Outcomes = append(s.plan.Outcomes, modelOutcome(s.graph, candidate.Graph, outcome))
 	}
-	if step.Change.Unchanged() {
+	s.plan.Outcomes = append(s.plan.Outcomes, rewinds.outcomes...)
+	if step.Change.Unchanged() && len(rewinds.ingestors) == 0 {
 		step.Level, step.Moved, step.graphs = model.LevelDynamic, nil, nil
 		s.plan.Steps = append(s.plan.Steps, step)
 		return nil

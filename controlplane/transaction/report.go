@@ -254,6 +254,7 @@ func (t *text) reasons(i *record.Impact) {
 	}
 	t.listed("  forced", keysText(i.Forced))
 	t.listed("  state-reset", keysText(i.Purged))
+	t.listed("  counted again", keysText(i.Recounted))
 	t.listed("  ownership-moved", keysText(i.Moved))
 	t.listed("  activated", refreshText(i.Refreshed))
 	t.listed("  activated", keysText(i.Activated))

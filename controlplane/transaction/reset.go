@@ -22,8 +22,8 @@ const (
 	positionBits = 20
 )
 
-// number is higher than that of every earlier statement in the domain.
-func (s effectStep) number() uint64 { return s.plan.Base<<positionBits + uint64(s.at) }
+// number is higher for the statement at a position than for every earlier one in the domain.
+func (s *simulation) number(at int) uint64 { return s.plan.Base<<positionBits + uint64(at) }
 
 // VisitResetState plans RESET WASM PROCESSOR STATE. The effect adds the reset to the schedule, where the owner of the
 // step finds it. Before that the processor alone pauses, to try fresh guests. Its task is the fence, so no gate closes.
@@ -41,7 +41,7 @@ func (s effectStep) VisitResetState(m *statement.ResetState) error {
 	if err != nil {
 		return err
 	}
-	reset := record.Reset{Number: s.number(), StartVersion: s.domain.StartVersion}
+	reset := record.Reset{Number: s.number(s.at), StartVersion: s.domain.StartVersion}
 	scope, when := "the state", ""
 	switch {
 	case named != nil:

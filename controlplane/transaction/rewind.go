@@ -2,12 +2,11 @@ package transaction
 
 import (
 	"fmt"
-	"strings"
+	"slices"
 
 	"nervix/controlplane/planner"
-	"nervix/controlplane/quiesce"
+	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/target"
-	"nervix/controlplane/registry/violation"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/transaction/topology"
 	"nervix/generated/failure"
@@ -16,47 +15,53 @@ import (
 	"nervix/generated/statement"
 )
 
-// VisitRewindIngestor plans REWIND INGESTOR. The effect puts the rewind into the schedule, and the ingestor is exchanged as for a move.
+// VisitRewindIngestor plans a REWIND INGESTOR that follows no model statement.
 func (s effectStep) VisitRewindIngestor(m *statement.RewindIngestor) error {
-	if !s.in.View.Raised() {
-		return &failure.ReleasePending{Feature: m.Form()}
-	}
-	key := model.Key{Kind: model.KindIngestor, Name: m.Name}
-	found, _ := s.graph.Find(key)
-	ingestor, ok := found.(*model.Ingestor)
-	if !ok {
-		return &failure.UnknownModel{Kind: key.Kind.Text(), Model: key.Name, Domain: s.domain.Name, Place: failure.AtPath("name")}
-	}
-	if err := target.Rewind(ingestor, m.To != nil); err != nil {
-		return err
-	}
-	rewind := &record.SourceRewind{Number: s.number(), StartVersion: s.domain.StartVersion}
-	line := fmt.Sprintf("rewound ingestor '%s' in domain '%s'", m.Name, s.domain.Name)
-	if m.To != nil {
-		rewind.At = new(m.To.Instant)
-		line += " to " + m.To.Text
-	}
-	running := s.domain.Status == record.DomainStatusRunning
-	if !running {
-		line += "; it takes effect at START"
-	}
-	next := s.domain.Clone()
-	scheduler.Find(&record.DomainSchedule{Nodes: next.Nodes}, key).Rewind = rewind
-	step := Step{
-		First: s.at, Last: s.at, Kind: record.StepKindRewind, Subject: m.Name, Change: quiesce.Classify(s.graph, s.graph, running, key),
-		Effect: &record.Relocation{Domain: s.domain.Name, Base: s.plan.Base, Nodes: next.Nodes}, recounted: planner.Recounted(s.graph, key),
-	}
-	step.Level = step.Change.Level
-	s.found(&step, s.graph, topology.Operation{Number: uint32(s.at + 1), Keys: []model.Key{key}})
-	lines := []string{line}
-	if len(step.recounted) > 0 {
-		names := make([]string, len(step.recounted))
-		for i, each := range step.recounted {
-			names[i] = violation.Owner(each)
+	return s.models(s.at, []statement.Statement{m}, false)
+}
+
+func isRewind(s statement.Statement) bool {
+	_, is := s.(*statement.RewindIngestor)
+	return is
+}
+
+// rewinds are those at the end of a model run. They are one change with it, so that no row meets a new table while that is empty.
+type rewinds struct {
+	ingestors []model.Key
+	// recounted are the steps that count or write their rows again.
+	recounted  []model.Key
+	operations []topology.Operation
+	outcomes   []record.Outcome
+}
+
+// rewind puts the statements from first on into the schedule of a graph, where the owners of the ingestors find them.
+func (s *simulation) rewind(first int, run []statement.Statement, graph *registry.Graph, placed *record.DomainSchedule) (r rewinds, _ error) {
+	for i, each := range run {
+		m := each.(*statement.RewindIngestor)
+		if !s.in.View.Raised() {
+			return r, &failure.ReleasePending{Feature: m.Form()}
 		}
-		lines = append(lines, "its rows count again in: "+strings.Join(names, ", "))
+		if err := target.Rewind(graph, m); err != nil {
+			return r, err
+		}
+		key := model.Key{Kind: model.KindIngestor, Name: m.Name}
+		rewind := &record.SourceRewind{Number: s.number(first + i), StartVersion: s.domain.StartVersion}
+		line := fmt.Sprintf("rewound ingestor '%s' in domain '%s'", m.Name, s.domain.Name)
+		if m.To != nil {
+			rewind.At = new(m.To.Instant)
+			line += " to " + m.To.Text
+		}
+		if s.domain.Status != record.DomainStatusRunning {
+			line += "; it takes effect at START"
+		}
+		scheduler.Find(placed, key).Rewind = rewind
+		recounted := planner.Recounted(s.stored, graph, key)
+		r.ingestors = append(r.ingestors, key)
+		r.recounted = append(r.recounted, recounted...)
+		r.operations = append(r.operations, topology.Operation{Number: uint32(first + i + 1), Keys: []model.Key{key}})
+		r.outcomes = append(r.outcomes, record.Outcome{Lines: append([]string{line}, listed("its rows count again in", recounted)...)})
 	}
-	s.add(step, record.Outcome{Lines: lines})
-	s.advance(next, s.schedule.Models)
-	return nil
+	slices.SortFunc(r.recounted, registry.CompareKeys)
+	r.recounted = slices.Compact(r.recounted)
+	return r, nil
 }

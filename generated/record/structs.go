@@ -971,7 +971,7 @@ type Cordoning struct {
 }
 
 // Relocation: An effect that changes the schedule alone: that of RELOCATE, of each move of DRAIN
-// NODE, REBALANCE or a shutdown, and of a reset or a rewind.
+// NODE, REBALANCE or a shutdown, and of a reset.
 type Relocation struct {
 	// Domain: The domain.
 	Domain string

@@ -147,7 +147,7 @@ func (h *Host) Troubles(domain string) (list []message.Trouble) {
 		if time.Since(s.emptied.At) < emptiedNotice {
 			text := "began without its state at " + s.emptied.At.UTC().Format(time.RFC3339) + ", because no disk had it"
 			if identity.Kind == revision.NodeKindJoin {
-				text += "; its right side is empty until its sources send their rows again"
+				text += "; its right side is empty until its sources send their rows again, for instance after REWIND INGESTOR"
 			}
 			add(report.Name(identity), text)
 		}

@@ -564,7 +564,7 @@ structs:
       - {name: Node, type: string, doc: The cluster node.}
       - {name: Cordoned, type: bool, doc: Whether it gets no new owners from now on.}
   - name: Relocation
-    doc: "An effect that changes the schedule alone: that of RELOCATE, of each move of DRAIN NODE, REBALANCE or a shutdown, and of a reset or a rewind."
+    doc: "An effect that changes the schedule alone: that of RELOCATE, of each move of DRAIN NODE, REBALANCE or a shutdown, and of a reset."
     fields:
       - {name: Domain, type: string, doc: The domain.}
       - {name: Base, type: u64, doc: Revision of the domain that it was planned against.}

@@ -30,6 +30,9 @@ the warnings of the domain, such as a broker that refuses connections.
 If the file starts a stopped domain, START empties its materialized relays, and the difference
 names them. With --keep-state, apply sends START RESUME instead, which keeps their rows.
 
+With --rewind, an ingestor reads its data again as part of the same change. That fills the
+table of a new join.
+
 The domain is the one that the file creates or uses, or else the domain of --domain. The
 file - is standard input. Without a terminal nothing is changed unless --yes is given.
 
@@ -47,6 +50,7 @@ const exitDiffers = ended(7)
 type applying struct {
 	*application
 	yes, dryRun, keepState, exitCode bool
+	rewinds                          []string
 }
 
 func (a *application) applyCommand() *cobra.Command {
@@ -60,6 +64,7 @@ func (a *application) applyCommand() *cobra.Command {
 	command.Flags().BoolVar(&r.dryRun, "dry-run", false, "Shows the difference and changes nothing.")
 	command.Flags().BoolVar(&r.keepState, "keep-state", false, "Refuses a change that discards state of a step or relay, and starts a stopped domain with START RESUME.")
 	command.Flags().BoolVar(&r.exitCode, "exit-code", false, "Ends --dry-run with 7 if there is a difference.")
+	command.Flags().StringSliceVar(&r.rewinds, "rewind", nil, "Adds REWIND INGESTOR for the ingestor with this `name`. May be repeated.")
 	a.declareParameters(command.Flags())
 	return command
 }
@@ -80,6 +85,9 @@ func (r *applying) run(ctx context.Context, paths []string) error {
 		return script.Locate(directory, files.Folder(offset))
 	})
 	if err == nil {
+		for _, name := range r.rewinds {
+			file.Rewinds = append(file.Rewinds, strings.ToLower(name))
+		}
 		r.settings.Domain = "" // It may not exist yet.
 		ctx, stop := r.Interruptible(ctx)
 		defer stop()

@@ -60,7 +60,8 @@ func conclusion(d document.Difference, restarts []apply.Restart) []string {
 	}
 	var parts []string
 	for _, action := range []document.Action{
-		document.ActionCreate, document.ActionUpload, document.ActionReplace, document.ActionAlter, document.ActionDrop, document.ActionStart, document.ActionStop,
+		document.ActionCreate, document.ActionUpload, document.ActionReplace, document.ActionAlter, document.ActionDrop,
+		document.ActionRewind, document.ActionStart, document.ActionStop,
 	} {
 		if counts[action] > 0 {
 			parts = append(parts, fmt.Sprintf("%d to %s", counts[action], action))

@@ -93,6 +93,9 @@ func partOf(graph *registry.Graph, m model.Model) document.Part {
 	case *model.Join:
 		within(m.Branching, m.Detached)
 		part.Match, _, _ = strings.Cut(grammar.RenderMatch(m.Match), " ")
+	case *model.LookupJoin:
+		within(m.Branching, m.Detached)
+		part.Match = "LOOKUP"
 	case *model.Correlator:
 		within(m.Branching, m.Detached)
 	case *model.Inferencer:
@@ -141,7 +144,7 @@ func edgesOf(graph *registry.Graph, step model.Key) (edges []document.Edge) {
 			continue
 		}
 		edge := document.Edge{From: Key(relation.From), To: Key(relation.To), Kind: edgeKinds[relation.Kind]}
-		if (relation.To.Kind == model.KindCorrelator || relation.To.Kind == model.KindJoin) && edge.Kind == document.EdgeKindRows {
+		if (relation.To.Kind == model.KindCorrelator || graph.JoinsSides(relation.To)) && edge.Kind == document.EdgeKindRows {
 			if edge.Kind = document.EdgeKindRight; strings.HasPrefix(relation.Path, "left") {
 				edge.Kind = document.EdgeKindLeft
 			}

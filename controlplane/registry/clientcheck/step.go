@@ -7,6 +7,7 @@ import (
 
 	"nervix/controlplane/planner"
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/violation"
 	catalogue "nervix/generated/connector"
 	"nervix/generated/failure"
@@ -15,12 +16,12 @@ import (
 	"nervix/runtime/connector"
 )
 
-// step is an ingestor or an emitter with a client, and what its connector demands.
+// step is an ingestor, an emitter or a join with a client, and what its connector demands.
 type step struct {
 	connector.Rules
 	check connector.Check
 	key   model.Key
-	// path leads to its source or sink.
+	// path leads to its source, sink or target.
 	path      string
 	client    catalogue.Client
 	further   []catalogue.Client
@@ -50,12 +51,35 @@ func (c Checker) step(m model.Model) (s step, is bool) {
 			Rules: c.Connectors.SinkRules[use.Name], check: c.Connectors.Sinks[use.Name],
 			path: "sink.", externals: namesOf(m.Sink, use), confirms: !unconfirmed,
 		}
+	case *model.LookupJoin:
+		clients, s = []catalogue.Client{contract.LookupClient(m.Target)}, model.VisitLookupTarget[step](m.Target, asking(c))
+		s.path = "target."
 	}
 	if s.check == nil || len(clients) == 0 {
 		return s, false
 	}
 	s.key, s.client, s.further = m.ModelKey(), clients[0], clients[1:]
 	return s, true
+}
+
+// asking judges a lookup by the rules of the sink of its system.
+type asking Checker
+
+func (c asking) VisitPostgresLookup(m *model.PostgresLookup) step {
+	name := catalogue.UseSink(&model.PostgresSink{}).Name
+	s := step{Rules: c.Connectors.SinkRules[name], check: c.Connectors.Sinks[name], externals: []catalogue.External{{Path: "table", Clause: "TABLE", Name: m.Table}}}
+	for i, value := range m.Key {
+		s.externals = append(s.externals, catalogue.External{Path: fmt.Sprintf("key[%d].column", i), Clause: connector.Column, Name: value.Column})
+	}
+	return s
+}
+
+func (c asking) VisitRedisLookup(*model.RedisLookup) step {
+	return step{check: c.Connectors.Sinks[catalogue.UseSink(&model.RedisSink{}).Name]}
+}
+
+func (c asking) VisitHTTPLookup(*model.HTTPLookup) step {
+	return step{check: c.Connectors.Sinks[catalogue.UseSink(&model.HTTPSink{}).Name]}
 }
 
 // namesOf returns all that a sink names at its system.

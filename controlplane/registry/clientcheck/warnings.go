@@ -62,7 +62,10 @@ func Unread(graph *registry.Graph, client *model.Client) (warnings []*failure.Se
 		if batched {
 			reader += " with BATCH"
 		}
-		reads := func(user model.Key) bool { return user.Kind == kind && (!batched || batches(graph, user)) }
+		reads := func(user model.Key) bool {
+			asks := user.Kind == model.KindJoin && kind == model.KindEmitter // a lookup reads the settings of a sink
+			return (user.Kind == kind || asks) && (!batched || batches(graph, user))
+		}
 		if only && len(users) > 0 && !slices.ContainsFunc(users, reads) {
 			warnings = append(warnings, &failure.SettingWithoutEffect{
 				Client: client.Name, Setting: entry.Key, Place: failure.AtPath(fmt.Sprintf("config[%d]", i)),

@@ -374,6 +374,13 @@ func (r *resolver) decodes(path string, codec *Codec) {
 	}
 }
 
+// decodesJSON checks the codec of a clause that gives rows as JSON objects.
+func (r *resolver) decodesJSON(clause string, codec *Codec) {
+	if MediaType(codec) != jsonType {
+		r.report.Add("codec", &failure.MisplacedClause{Clause: clause, Requirement: "needs a JSON codec, because each record is a JSON object"})
+	}
+}
+
 // encodes checks that a codec may encode.
 func (r *resolver) encodes(path string, codec *Codec) {
 	if programs := codec.transformed(); programs != nil && programs.Emitting == nil {

@@ -27,6 +27,9 @@ func (r *resolver) VisitIngestor(m *model.Ingestor) Contract {
 		return nil
 	}
 	r.tombstones(m.Source, resolved.Rows)
+	if _, captures := m.Source.(*model.PostgresSource); captures {
+		r.decodesJSON("FROM POSTGRES", resolved.Codec)
+	}
 	around := frame{input: resolved.Rows}
 	if use != nil {
 		resolved.Metadata = metadataShape(use.Source)

@@ -73,7 +73,7 @@ type lookupKey struct {
 
 func (k lookupKey) VisitPostgresLookup(m *model.PostgresLookup) (key []typing.Expression) {
 	k.external("target.table", "TABLE", m.Table)
-	k.jsonAnswers("WITH POSTGRES")
+	k.decodesJSON("WITH POSTGRES", k.answers)
 	if len(m.Key) == 0 {
 		k.report.Add("target", &failure.MissingPart{Part: "column"})
 	}
@@ -98,7 +98,7 @@ func (k lookupKey) VisitRedisLookup(m *model.RedisLookup) []typing.Expression {
 	name := "KEY"
 	if m.Hash {
 		name = "HASH"
-		k.jsonAnswers(name)
+		k.decodesJSON(name, k.answers)
 	}
 	return []typing.Expression{k.sent("target.key", name, m.Key, datatype.KindString)}
 }
@@ -125,11 +125,4 @@ func (k lookupKey) sent(path, name string, e model.Expression, kind datatype.Kin
 	}
 	field := typing.Field{Name: name, Facts: typing.Facts{Type: typing.Scalar(kind), Nullable: true}}
 	return typing.Value(k.report, k.env, path, e, typing.Target{Field: field, External: true})
-}
-
-// jsonAnswers checks the codec of a system whose answers become JSON objects.
-func (k lookupKey) jsonAnswers(name string) {
-	if MediaType(k.answers) != jsonType {
-		k.report.Add("codec", &failure.MisplacedClause{Clause: name, Requirement: "needs a JSON codec, because each answer is a JSON object"})
-	}
 }

@@ -203,14 +203,14 @@ func (r *resolver) origin(name string) {
 	unfit := func(setting, requirement string) {
 		r.report.Add("sink.client", &failure.UnfitClient{Client: name, Setting: setting, Requirement: requirement})
 	}
-	if endpoint, set := setting(client, "endpoint"); set && endpoint != Mask && !strings.Contains(endpoint, "{{") {
+	if endpoint, set := Setting(client, "endpoint"); set && endpoint != Mask && !strings.Contains(endpoint, "{{") {
 		origin, err := url.Parse(endpoint)
 		if err != nil || origin.Host == "" || origin.User != nil || origin.RawQuery != "" || origin.Fragment != "" ||
 			(origin.Path != "" && origin.Path != "/") || (origin.Scheme != "http" && origin.Scheme != "https") {
 			unfit("endpoint", "must be an origin such as https://example.com for TO HTTP")
 		}
 	}
-	if timeout, set := setting(client, "timeout_ms"); set && timeout != Mask && !strings.Contains(timeout, "{{") {
+	if timeout, set := Setting(client, "timeout_ms"); set && timeout != Mask && !strings.Contains(timeout, "{{") {
 		if milliseconds, err := strconv.ParseUint(timeout, 10, 63); err != nil || milliseconds == 0 {
 			unfit("timeout_ms", "must be a number greater than zero for TO HTTP")
 		}

@@ -104,7 +104,7 @@ func (r *resolver) mqttSource(m *model.MQTTSource) {
 	if !ok || client.Type != model.ClientTypeMqtt || m.Instances < 2 {
 		return
 	}
-	if id, _ := setting(client, "client_id"); id != Mask && !strings.Contains(id, "{{instance}}") {
+	if id, _ := Setting(client, "client_id"); id != Mask && !strings.Contains(id, "{{instance}}") {
 		r.report.Add("source.client", &failure.UnfitClient{
 			Client: m.Client, Setting: "client_id", Requirement: "must contain {{instance}} for INSTANCES above 1",
 		})
@@ -114,8 +114,8 @@ func (r *resolver) mqttSource(m *model.MQTTSource) {
 // Mask stands for a CONFIG value that a user may not see, and that therefore cannot be judged.
 const Mask = "<masked>"
 
-// setting returns an entry of CONFIG; keys are compared without regard to case and the last one counts.
-func setting(client *model.Client, key string) (string, bool) {
+// Setting returns an entry of CONFIG; keys are compared without regard to case and the last one counts.
+func Setting(client *model.Client, key string) (string, bool) {
 	for _, entry := range slices.Backward(client.Config) {
 		if strings.EqualFold(entry.Key, key) {
 			return entry.Value, true

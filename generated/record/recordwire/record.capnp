@@ -1015,7 +1015,7 @@ struct Cordoning {
 
 struct Relocation {
   # An effect that changes the schedule alone: that of RELOCATE, of each move of DRAIN NODE,
-  # REBALANCE or a shutdown, and of a reset or a rewind.
+  # REBALANCE or a shutdown, and of a reset.
   domain @0 :Text;
   # The domain.
   base @1 :UInt64;

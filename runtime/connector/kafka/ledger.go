@@ -36,6 +36,8 @@ type ledger struct {
 	saved   uint64        // the marks that are durable; it belongs to the writer
 
 	topics []string
+	// rewind is the number of the last one that the offsets of any topic had had at the opening.
+	rewind uint64
 
 	mu      sync.Mutex
 	offsets map[string]*checkpoint.Offsets // each is never changed, only replaced
@@ -52,6 +54,7 @@ func newLedger(ctx context.Context, keeper connector.OffsetStore, topics ...stri
 		}
 		for _, offsets := range append([]checkpoint.Offsets{first}, saved.Others...) {
 			l.offsets[offsets.Topic] = &offsets
+			l.rewind = max(l.rewind, offsets.Rewind)
 		}
 	}
 	return l, err

@@ -178,11 +178,14 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 		if initial, err = o.initial(ctx, starts, ends); err != nil {
 			return err
 		}
-		// Saved offsets that START AT sets aside are skipped on request.
+		// What START AT or a rewind leaves out is skipped on request.
 		saved := o.ledger.current(o.name)
-		o.partitions.gaps.skipped(starts, initial, saved == nil && o.partitions.known.follows || saved != nil && saved.Origin == o.version())
+		follows := saved == nil && o.partitions.known.follows || saved != nil && saved.Origin == o.version()
+		o.partitions.gaps.skipped(starts, initial, follows && !o.rewinds())
 	}
-	next := &checkpoint.Offsets{Topic: o.name, TopicID: topic.ID[:], Origin: o.version(), Consumers: uint64(len(o.consumers))}
+	next := &checkpoint.Offsets{
+		Topic: o.name, TopicID: topic.ID[:], Origin: o.version(), Rewind: max(o.config.Rewound.Number, o.ledger.rewind), Consumers: uint64(len(o.consumers)),
+	}
 	same, busy := o.sameLog(topic.ID), o.busy()
 	for _, partition := range partitions {
 		at, known := remembered[partition]
@@ -219,10 +222,18 @@ func (o *owned) version() uint64 {
 	return o.origin.Version
 }
 
+// rewinds reports whether the last REWIND INGESTOR is still to be carried out. A topic that was added behind it has none.
+func (o *owned) rewinds() bool {
+	if offsets := o.ledger.current(o.name); offsets != nil {
+		return offsets.Rewind < o.config.Rewound.Number
+	}
+	return o.ledger.rewind < o.config.Rewound.Number
+}
+
 // remembered returns the saved positions that count. In another log of the same name everything is new.
 func (o *owned) remembered(id kadm.TopicID) map[int32]int64 {
 	offsets, positions := o.ledger.current(o.name), map[int32]int64{}
-	if offsets == nil || offsets.Topic != o.name || offsets.Origin != o.version() {
+	if offsets == nil || offsets.Topic != o.name || offsets.Origin != o.version() || o.rewinds() {
 		return positions
 	}
 	same := string(offsets.TopicID) == string(id[:])
@@ -234,12 +245,17 @@ func (o *owned) remembered(id kadm.TopicID) map[int32]int64 {
 	return positions
 }
 
-// initial returns the positions of partitions without saved ones: the time of the domain where that is
-// paced, what START AT says where nothing was saved since, and otherwise what the client is set to.
+// initial returns the positions of partitions without saved ones: what a rewind says unless a START AT has followed it,
+// the time of the domain where that is paced, what START AT says where nothing was saved since, and otherwise what the client is set to.
 func (o *owned) initial(ctx context.Context, starts, ends map[int32]int64) (map[int32]int64, error) {
 	offsets := o.ledger.current(o.name)
 	begins := o.origin != nil && (offsets == nil || offsets.Origin != o.origin.Version)
+	rewinds := o.rewinds() && o.version() <= o.config.Rewound.StartVersion
 	switch paced, isPaced := o.clock.(*clock.Paced); {
+	case rewinds && o.config.Rewound.At != nil:
+		return o.after(ctx, *o.config.Rewound.At)
+	case rewinds:
+		return starts, nil
 	case isPaced:
 		return o.after(ctx, paced.Now())
 	case begins && o.origin.At != nil:

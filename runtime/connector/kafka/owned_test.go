@@ -70,6 +70,7 @@ type owning struct {
 	address   string
 	offsets   *saved
 	origin    *revision.SourceOrigin
+	rewound   revision.Rewind
 	clock     clock.Clock
 	delivery  revision.Delivery
 	instances uint64
@@ -91,7 +92,7 @@ func (o owning) run(t *testing.T, graph *connectortest.Graph) (source connector.
 	opened, err := System().OpenSource(context.Background(), connector.SourceConfig{
 		Domain: "d", Ingestor: "i", Client: client(o.address, o.settings...), Delivery: o.delivery,
 		Source:  &revision.KafkaSource{Topic: o.topic, Instances: o.instances},
-		Offsets: o.offsets, Origin: o.origin, Clock: o.clock,
+		Offsets: o.offsets, Origin: o.origin, Rewound: o.rewound, Clock: o.clock,
 	})
 	require.NoError(t, err)
 	ctx, cancel := context.WithCancel(context.Background())
@@ -234,6 +235,23 @@ func TestOwnedOffsetsBegin(t *testing.T) {
 		"the clock is ahead of everything": {func(o *owning) { o.clock = paced(time.Now()) }, 4},
 		"START AT NOW":                     {func(o *owning) { o.origin = &revision.SourceOrigin{} }, 4},
 		"START AT an instant":              {func(o *owning) { o.origin = &revision.SourceOrigin{At: new(old.Add(90 * time.Minute).UnixNano())} }, 2},
+		"a rewind to an instant":           {func(o *owning) { o.rewound = revision.Rewind{Number: 2, At: new(old.Add(time.Hour).UnixNano())} }, 1},
+		"a rewind is due": {func(o *owning) {
+			o.settings, o.rewound.Number = []string{"auto.offset.reset", "latest"}, 2
+			o.offsets.offsets = &checkpoint.Offsets{Topic: "t", Rewind: 1, Partitions: []checkpoint.PartitionOffset{{Next: 3}}}
+		}, 0},
+		"a rewind was carried out": {func(o *owning) {
+			o.rewound.Number = 2
+			o.offsets.offsets = &checkpoint.Offsets{Topic: "t", Rewind: 2, Partitions: []checkpoint.PartitionOffset{{Next: 3}}}
+		}, 3},
+		"a rewind was carried out in another topic": {func(o *owning) {
+			o.settings, o.rewound.Number = []string{"auto.offset.reset", "latest"}, 2
+			o.offsets.offsets = &checkpoint.Offsets{Topic: "u", Rewind: 2}
+		}, 4},
+		"START AT NOW follows a rewind": {func(o *owning) { o.origin, o.rewound = &revision.SourceOrigin{}, revision.Rewind{Number: 2} }, 4},
+		"a rewind follows START AT NOW": {func(o *owning) {
+			o.origin, o.rewound = &revision.SourceOrigin{}, revision.Rewind{Number: 2, StartVersion: 99}
+		}, 0},
 		"the saved position is out of range": {func(o *owning) {
 			o.offsets.offsets = &checkpoint.Offsets{Topic: "t", Partitions: []checkpoint.PartitionOffset{{Next: 99}}}
 		}, 4},

@@ -71,6 +71,9 @@ func newPartitions(config connector.SourceConfig, plan *revision.KafkaSource, to
 	} else if config.Origin != nil {
 		p.reader += fmt.Sprint(" start ", config.Origin.Version)
 	}
+	if config.Rewound.Number > 0 { // state takes the records for new ones
+		p.reader += fmt.Sprint(" rewind ", config.Rewound.Number)
+	}
 	if config.Rewind != nil {
 		p.rewind = config.Rewind.In(topic)
 	}

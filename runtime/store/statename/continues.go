@@ -11,7 +11,8 @@ import (
 const KeepsAggregates = "EMIT EACH"
 
 // EmptyTable tells people what it means for a join or for LATEST BY to begin without its state.
-const EmptyTable = "a relay has no history, so its table is empty until its sources send their rows again"
+const EmptyTable = "a relay has no history, so its table is empty until its sources send their rows again; " +
+	"REWIND INGESTOR and apply --rewind ask that of PostgreSQL, and of Kafka with OFFSET BY DOMAIN"
 
 // Carry tells how the saved values of a window find their places. The lists are nil when they have them already,
 // and for other state.

@@ -120,7 +120,7 @@ function Reviewed({ shown }: { shown: Change }) {
                 ))}
                 {effect.incomplete.map(({ kind, name }) => <p class="note warn"><span>The rows of {kind} <code>{name}</code> stay, with null in place of a saved value.</span></p>)}
                 {effect.partial.map(({ kind, name }) => <p class="note warn"><span>The groups of {kind} <code>{name}</code> stay. A new aggregate counts only the rows from the commit on.</span></p>)}
-                {effect.emptyTables.map(({ kind, name }) => <p class="note warn"><span>The table of {kind} <code>{name}</code> is empty until its sources send their rows again, because a relay has no history.</span></p>)}
+                {effect.emptyTables.map(({ kind, name }) => <p class="note warn"><span>The table of {kind} <code>{name}</code> is empty until its sources send their rows again, because a relay has no history. <code>REWIND INGESTOR</code> asks that of PostgreSQL, and of Kafka with <code>OFFSET BY DOMAIN</code>.</span></p>)}
               </section>
               <Held effect={effect} before={before} />
               <Statements shown={shown} selected={selected} />

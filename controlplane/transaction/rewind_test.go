@@ -1,0 +1,105 @@
+package transaction
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/controlplane/registry/registrytest"
+	"nervix/controlplane/scheduler"
+	"nervix/controlplane/state"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/record"
+)
+
+const (
+	capturing = `CREATE CLIENT db TYPE POSTGRES CONFIG {'addr' = 'postgres://u@h/d'}; CREATE CLIENT log TYPE KAFKA CONFIG {'bootstrap.servers' = 'h:1'};
+CREATE INGESTOR shops FROM POSTGRES db PUBLICATION p SLOT s DECODE JSON (id I64) INTO shops;
+CREATE INGESTOR orders FROM KAFKA log TOPIC t OFFSET BY DOMAIN DECODE USING shops INTO orders;
+CREATE INGESTOR grouped FROM KAFKA log TOPIC t OFFSET BY CONSUMER GROUP g DECODE USING shops TO orders INHERIT ALL;
+CREATE INGESTOR posted FROM ENDPOINT '/p' DECODE USING shops TO orders INHERIT ALL;
+CREATE WINDOW PROCESSOR seen FROM shops WIDTH ALL EMIT EACH 1s INTO seen SET n = count(*);
+CREATE WINDOW PROCESSOR present FROM shops WIDTH ALL LATEST BY id EMIT EACH 1s INTO present SET n = count(*);`
+	newJoin = "CREATE JOIN j FROM orders WITH shops ON id = right.id MATCH LATEST ON MISSING DROP INTO joined;"
+)
+
+func planCapturing(t *testing.T, text string) (*Plan, error) {
+	raised := view(t, capturing, &record.RaiseRelease{Release: state.ReleaseOfBuild})
+	return Compute(inputs(raised, false), "d", registrytest.Statements(t, text))
+}
+
+func TestARewindIsOneChangeWithTheModelsBeforeIt(t *testing.T) {
+	text := "START;" + newJoin + "REWIND INGESTOR shops; REWIND INGESTOR orders TO '1970-01-01T00:00:01Z'; DROP JOIN j;" +
+		"STOP; REWIND INGESTOR shops; ALTER INGESTOR orders SET FROM KAFKA log TOPIC t OFFSET BY CONSUMER GROUP h;"
+	p, err := planCapturing(t, text)
+	require.NoError(t, err)
+	rewind := func(step int, name string) *record.SourceRewind {
+		nodes := p.Steps[step].Effect.(*record.ModelChange).Nodes
+		return scheduler.Find(&record.DomainSchedule{Nodes: nodes}, model.Key{Kind: model.KindIngestor, Name: name}).Rewind
+	}
+	together := p.Steps[1].Impact()
+	require.Equal(t, [2]int{1, 3}, [2]int{p.Steps[1].First, p.Steps[1].Last})
+	require.Equal(t, []string{"orders", "shops"}, together.Ingestors)
+	require.Equal(t, []model.Key{{Kind: model.KindWindowProcessor, Name: "seen"}}, together.Recounted)
+	require.Empty(t, together.Moved)
+	require.Equal(t, []string{"rewound ingestor 'shops' in domain 'd'", "its rows count again in: window processor 'seen'"}, p.Outcomes[2].Lines)
+	require.EqualValues(t, 1e9, *rewind(1, "orders").At)
+	require.Equal(t, rewind(1, "orders"), rewind(2, "orders"), "it outlives a change")
+
+	require.Equal(t, record.StepKindRewind, p.Steps[4].Kind)
+	require.Equal(t, model.LevelDynamic, p.Steps[4].Level)
+	require.Greater(t, rewind(4, "shops").Number, rewind(1, "shops").Number)
+	require.Nil(t, rewind(5, "orders"), "it ends with the offsets")
+
+	statements := registrytest.Statements(t, text)
+	in := inputs(view(t, capturing, &record.RaiseRelease{Release: state.ReleaseOfBuild}), true)
+	draft, err := NewDraft(in, "d", nil)
+	require.NoError(t, err)
+	for i, each := range statements {
+		whole, err := Compute(in, "d", statements[:i+1])
+		require.NoError(t, err)
+		whole.Steps[len(whole.Steps)-1].Complete(&whole.Outcomes[i])
+		got, err := draft.Append(each)
+		require.NoError(t, err)
+		require.Equal(t, whole.Outcomes[i], got)
+	}
+}
+
+func TestRewindsThatAreRefused(t *testing.T) {
+	for text, want := range map[string]string{
+		"REWIND INGESTOR grouped;":                         "its offsets belong to the consumer group 'g'",
+		"REWIND INGESTOR posted;":                          "FROM ENDPOINT cannot read its records again",
+		"REWIND INGESTOR shops TO '2026-01-01T00:00:00Z';": "PostgreSQL keeps no earlier rows",
+		"DROP INGESTOR orders; REWIND INGESTOR orders;":    "ingestor 'orders' does not exist",
+	} {
+		_, err := planCapturing(t, text)
+		require.ErrorContains(t, err, want)
+	}
+	for _, text := range []string{
+		"CREATE INGESTOR i FROM KAFKA log TOPIC t OFFSET BY DOMAIN DECODE JSON (id I64) INTO i; REWIND INGESTOR i;",
+		"CREATE INGESTOR i FROM KAFKA log TOPIC t OFFSET BY DOMAIN DECODE JSON (id I64) TIMESTAMP AT metadata.timestamp INTO i;",
+		"CREATE INGESTOR i FROM POSTGRES db PUBLICATION p SLOT s DECODE JSON (id I64) INTO i;",
+		"CREATE RELAY r (id I64); CREATE JOIN j FROM r WITH POSTGRES db TABLE t KEY {'id' = id} DECODE JSON (n I64) ON MISSING DROP INTO joined;",
+	} {
+		clients, _, _ := strings.Cut(capturing, "\n")
+		_, err := Compute(inputs(view(t, clients), false), "d", registrytest.Statements(t, text))
+		require.ErrorIs(t, err, failure.CodeReleasePending, text)
+	}
+}
+
+func TestAnswersNameTheSlotThatRemains(t *testing.T) {
+	for text, remains := range map[string]bool{
+		"START; STOP;":         true,
+		"DROP INGESTOR shops;": true,
+		"ALTER INGESTOR shops SET FROM POSTGRES db PUBLICATION p SLOT other;": true,
+		"ALTER INGESTOR shops SET FROM POSTGRES db PUBLICATION other SLOT s;": false,
+		"DROP INGESTOR orders;": false,
+	} {
+		p, err := planCapturing(t, text)
+		require.NoError(t, err)
+		answer := strings.Join(p.Outcomes[len(p.Outcomes)-1].Lines, "\n")
+		require.Equal(t, remains, strings.HasSuffix(answer, "SELECT pg_drop_replication_slot('s');"), "%s\n%s", text, answer)
+	}
+}
