@@ -124,7 +124,7 @@ func (s *session) skip(err error) error {
 func (s *session) read(ctx context.Context) error {
 	for began := time.Now(); ; {
 		if !s.worked && (!s.doubted || time.Since(began) > 2*s.interval) {
-			s.worked = true
+			s.worked, s.gap = true, ""
 			s.recovered()
 			s.MarkReady()
 		}

@@ -247,7 +247,7 @@ func (s *session) locate(ctx context.Context, conn *pgconn.PgConn, found slot) e
 	if gap != "" && !rewinds {
 		return s.interrupted(gap)
 	}
-	if s.gap = ""; resumes && !rewinds && at.Publication == s.plan.Publication {
+	if resumes && !rewinds && at.Publication == s.plan.Publication {
 		s.ledger.change(func(at *checkpoint.Capture) { at.Timeline = now.timeline })
 		return nil
 	}

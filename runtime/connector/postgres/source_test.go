@@ -291,7 +291,7 @@ func (r *rig) adopts() {
 }
 
 func (r *rig) resumesATransaction() {
-	r.config.Delivery.Window = 10
+	r.config.Delivery.Window = 1
 	r.stream()
 	r.stop()
 	r.fill(50)
@@ -308,7 +308,7 @@ func (r *rig) resumesATransaction() {
 	r.start()
 	r.agree("%")
 	require.Len(r.t, r.changes(false), 50)
-	require.Len(r.t, r.changes(true), 60)
+	require.Len(r.t, r.changes(true), 51)
 }
 
 // release stops the source, and waits until the server has noticed.

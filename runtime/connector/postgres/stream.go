@@ -112,6 +112,8 @@ func (s *stream) fill(ctx context.Context, deadline time.Time) error {
 		return nil
 	case errors.Is(err, io.EOF):
 		return io.ErrUnexpectedEOF
+	case len(s.unread) == 0 && len(s.buffer) > streamBytes: // large messages have stopped coming
+		s.buffer, s.unread = nil, nil
 	}
 	return err
 }
