@@ -90,6 +90,13 @@ func (r *rig) catchesUpFirst() {
 			r.sql(fmt.Sprint("INSERT INTO % VALUES (", 100+id, ")"))
 		}
 	}, func([]change) fate { return crashes }))
+	// The second reading outlasts the turn of the stream.
+	r.config.Delivery.Window, r.decide = 1, func(group []change) fate {
+		if has(group, "insert") {
+			time.Sleep(pollInterval)
+		}
+		return safe
+	}
 	r.start()
 	r.agree("%")
 	require.Len(r.t, slices.DeleteFunc(r.changes(false), func(c change) bool { return c.does() != "insert" }), 5)
