@@ -31,7 +31,9 @@ type connectors struct {
 // Emitters may write files within the folders.
 func Registry(folders ...string) func(*intake.Table, *application.Table) connector.Registry {
 	return func(table *intake.Table, clients *application.Table) connector.Registry {
-		return connector.NewRegistry(connectors{table, clients, folders})
+		return connector.NewRegistry(connectors{table, clients, folders}).WithAskers(map[string]connector.AskerOpener{
+			"POSTGRES": postgres.OpenAsker, "REDIS": redis.OpenAsker, "HTTP": web.OpenAsker,
+		})
 	}
 }
 

@@ -11,7 +11,7 @@
 //
 // A connector tells the memory budget what its client library holds through Holding, and bounds it.
 //
-// Main types: Source, Sink, ConnectingSink, BatchSink, Admission, Attempt, Held, Holding, Registry.
+// Main types: Source, Sink, ConnectingSink, BatchSink, Asker, Admission, Attempt, Held, Holding, Registry.
 //
 // # What connectors share
 //

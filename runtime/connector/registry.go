@@ -13,10 +13,11 @@ type SourceOpener = func(ctx context.Context, config SourceConfig) (Source, erro
 // SinkOpener checks a configuration and prepares a sink. It does not wait for a connection.
 type SinkOpener = func(ctx context.Context, config SinkConfig) (Sink, error)
 
-// System is one kind of external system. Either function may be nil.
+// System is one kind of external system. Each function may be nil.
 type System struct {
 	OpenSource SourceOpener
 	OpenSink   SinkOpener
+	OpenAsker  AskerOpener
 }
 
 // Registry binds the names in spec/connector to connectors. It is filled before use and
@@ -27,8 +28,12 @@ type Registry map[string]System
 func NewRegistry(openers driver.Set[SourceOpener, SinkOpener]) Registry {
 	r := Registry{}
 	driver.Each(openers,
-		func(source *driver.Source, open SourceOpener) { r[source.Name] = System{open, r[source.Name].OpenSink} },
-		func(sink *driver.Sink, open SinkOpener) { r[sink.Name] = System{r[sink.Name].OpenSource, open} },
+		func(source *driver.Source, open SourceOpener) {
+			r[source.Name] = System{OpenSource: open, OpenSink: r[source.Name].OpenSink}
+		},
+		func(sink *driver.Sink, open SinkOpener) {
+			r[sink.Name] = System{OpenSource: r[sink.Name].OpenSource, OpenSink: open}
+		},
 	)
 	return r
 }
@@ -50,4 +55,23 @@ func (r Registry) Sink(ctx context.Context, system string, config SinkConfig) (S
 		return nil, &failure.ConnectorMissing{Side: "sink", System: system}
 	}
 	return entry.OpenSink(ctx, config)
+}
+
+// WithAskers adds the systems that lookups can ask, by the types of their clients. It returns the registry.
+func (r Registry) WithAskers(openers map[string]AskerOpener) Registry {
+	for name, open := range openers {
+		entry := r[name]
+		entry.OpenAsker = open
+		r[name] = entry
+	}
+	return r
+}
+
+// Asker opens one of the system of its client.
+func (r Registry) Asker(config AskerConfig) (Asker, error) {
+	open := r[config.Client.System].OpenAsker
+	if open == nil {
+		return nil, &failure.ConnectorMissing{Side: "lookup", System: config.Client.System}
+	}
+	return open(config)
 }

@@ -26,7 +26,7 @@ func joinOf(task *node.Task) *message.JoinReading {
 	}
 	r := &message.JoinReading{
 		Missing: uint64(s.Missing), Late: uint64(s.Late), Waiting: uint64(s.Waiting), Keys: uint64(s.Keys), BufferRows: uint64(s.BufferRows),
-		BufferBytes: uint64(s.BufferBytes), Limit: uint64(s.Limit), LeftTime: timeOf(operator.Left), RightTime: timeOf(operator.Right),
+		BufferBytes: uint64(s.BufferBytes), Limit: uint64(s.Limit), LeftTime: timeOf(operator.Left), RightTime: timeOf(operator.Right), Lookup: s.Lookup,
 	}
 	if s.WaitsFor != "" {
 		r.WaitsFor = []string{partition.Declared(s.WaitsFor)}
@@ -43,7 +43,15 @@ func addJoins(a, b *message.JoinReading) *message.JoinReading {
 		Missing: a.Missing + b.Missing, Late: a.Late + b.Late, Waiting: a.Waiting + b.Waiting, Keys: a.Keys + b.Keys,
 		BufferRows: a.BufferRows + b.BufferRows, BufferBytes: a.BufferBytes + b.BufferBytes, Limit: a.Limit + b.Limit,
 		LeftTime: earlier(a.LeftTime, b.LeftTime), RightTime: earlier(a.RightTime, b.RightTime), WaitsFor: union(a.WaitsFor, b.WaitsFor),
+		Lookup: addLookups(a.Lookup, b.Lookup),
 	}
+}
+
+func addLookups(a, b *message.LookupReading) *message.LookupReading {
+	if a == nil || b == nil {
+		return cmp.Or(a, b)
+	}
+	return &message.LookupReading{Asked: a.Asked + b.Asked, Hits: a.Hits + b.Hits, CacheKeys: a.CacheKeys + b.CacheKeys, CacheBytes: a.CacheBytes + b.CacheBytes}
 }
 
 // earlier passes over a time that is nil.

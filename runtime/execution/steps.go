@@ -26,7 +26,8 @@ func (s step) readiness() *operator.Readiness {
 	case s.emitter != nil:
 		return s.emitter.Readiness()
 	}
-	return nil
+	join, _ := s.task.Standing()
+	return join.Readiness
 }
 
 type steps map[revision.Identity]step

@@ -29,7 +29,7 @@ func (t *Task) Skipped() uint64 { return t.skipped.Load() }
 
 // Standing returns that of a join; false for any other step.
 func (t *Task) Standing() (operator.JoinStanding, bool) {
-	join, is := t.stateful.(operator.Joining)
+	join, is := roleOf[operator.Joining](t)
 	if !is {
 		return operator.JoinStanding{}, false
 	}

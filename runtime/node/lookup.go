@@ -1,16 +1,53 @@
 package node
 
 import (
-	"nervix/generated/failure"
+	"context"
+
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+	"nervix/runtime/codec/format"
+	"nervix/runtime/node/ask"
 	"nervix/runtime/node/operator"
 )
 
-func (b *processorBuilder) VisitLookup(*revision.Lookup) operator.Transform {
-	b.Fault(&failure.ConnectorMissing{Side: "lookup"})
-	return nil
+func (needsOf) VisitLookup(*revision.Lookup) Needs                        { return 0 }
+func (restorers) VisitLookup(*revision.Lookup) operator.RestoredTransform { return nil }
+
+func (sideRelays) VisitLookup(plan *revision.Lookup) []uint32 {
+	return sideRelays{}.VisitJoin(&revision.Join{MissingRelay: plan.MissingRelay})
 }
 
-func (restorers) VisitLookup(*revision.Lookup) operator.RestoredTransform { return nil }
-func (sideRelays) VisitLookup(*revision.Lookup) []uint32                  { return nil }
-func (needsOf) VisitLookup(*revision.Lookup) Needs                        { return 0 }
+func (b *processorBuilder) VisitLookup(plan *revision.Lookup) operator.Transform {
+	schemas, external := b.inputSide(), &b.env.Revision.Codecs[plan.Codec]
+	routed := schemas
+	routed.Right, b.failsSides = b.env.Schema(external.Schema), true
+	decoder, err := format.Decoder(external, routed.Right, b.env.Files())
+	if b.Fault(err); plan.KeepsMissing {
+		routed.Right = nullableSchema(routed.Right)
+	}
+	made := ask.New(b.Host(), b, plan, decoder, b.Notices(), schemas, routed)
+	b.task.timed = made // like any flush, it goes on while the task is Frozen
+	return made
+}
+
+// Queued implements ask.Host.
+func (h *Host) Queued() int { return h.task().Queued() }
+
+// Draining implements ask.Host.
+func (h *Host) Draining() bool { return h.task().in(Draining | Unblocking | Retaining) }
+
+// BeforeWait implements ask.Host.
+func (h *Host) BeforeWait(ctx context.Context) {
+	h.task().flushRoutes(ctx)
+	h.Measure()
+}
+
+// Abandon implements ask.Host.
+func (h *Host) Abandon(ctx context.Context, b *batch.Batch) {
+	before := h.lost
+	if h.GiveUp(b, ack.ErrStopped); ctx.Err() == nil {
+		h.tellLoss(h.lost-before, "were lost, because a drain could not wait for their answers", ack.ErrStopped)
+		h.lost = before
+	}
+}

@@ -47,7 +47,7 @@ func (t *Task) Errors() (message, general uint64) {
 func linkConnections(tasks []*Task) {
 	steps := map[revision.Identity][]*operator.Connection{}
 	for _, t := range tasks {
-		external, is := t.work.(operator.External)
+		external, is := roleOf[operator.External](t)
 		if is && external.Connection() != nil {
 			steps[t.identity] = append(steps[t.identity], external.Connection())
 		}

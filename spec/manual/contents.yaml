@@ -8,7 +8,7 @@ groups:
   - title: Begin here
     pages: [installing, ideas, server, sql, console, short, files, testing, changing, troubleshooting]
   - title: The steps of a graph
-    pages: [ingestor, relay, junction, deduplicator, reorderer, reingestor, window, join-processor, correlator, joins, generator, wasm, inferencer, emitter]
+    pages: [ingestor, relay, junction, deduplicator, reorderer, reingestor, window, join-processor, lookups, correlator, joins, generator, wasm, inferencer, emitter]
   - title: What steps use
     pages: [types, expressions, functions, aggregates, udfs, branches, partitions, codecs, hash-maps]
   - title: What a graph promises

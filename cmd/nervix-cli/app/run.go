@@ -96,7 +96,7 @@ func (a *application) replayCommand() *cobra.Command {
 	}
 	flags := command.Flags()
 	flags.SortFlags = false
-	flags.StringArrayVar(&r.in, "in", nil, "NAME=FILE reads a file into an endpoint, an ingestor or a relay; - is standard input. May be repeated.")
+	flags.StringArrayVar(&r.in, "in", nil, "NAME=FILE reads a file into an endpoint, an ingestor or a relay, or has the answers of a lookup; - is standard input. May be repeated.")
 	flags.StringArrayVar(&r.out, "out", nil, "NAME=FILE writes a relay or an emitter to a file; either may be left out. May be repeated.")
 	flags.StringVar(&r.reading.format, "in-format", "", "Format of the inputs: "+formats(datafile.Read)+".")
 	flags.StringVar(&r.outFormat, "out-format", "", "Format of the outputs: "+formats(datafile.Written)+".")

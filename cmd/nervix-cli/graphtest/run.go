@@ -117,7 +117,7 @@ func (r *run) run(ctx context.Context, graph *replay.Graph) (err error) {
 func (r *run) watch(steps []Step) (offline.Config, error) {
 	config := offline.Config{
 		Content: r.plan.Content, Secrets: r.plan.Secrets, Guests: r.plan.Guests, Start: start, Report: func(event report.Event) { r.failures = append(r.failures, replay.FailureOf(event)) },
-		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{},
+		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{}, Askers: r.plan.Askers(),
 	}
 	byLabel := map[string]*output{}
 	for i := range steps {
@@ -185,6 +185,11 @@ func (r *run) step(ctx context.Context, step *Step) error {
 	}
 	var feeds []offline.Feed
 	for _, in := range named(&step.In) {
+		if answers := r.plan.Answers(in.name); answers != nil {
+			if err := r.readAnswers(ctx, answers, in.Node); err != nil {
+				return err
+			}
+		}
 		for _, entry := range r.plan.Entries(in.name) {
 			if timed {
 				entry.Time = nil // the step says when they arrive
@@ -260,7 +265,7 @@ func (r *run) pass(ctx context.Context, step *Step) (bool, error) {
 
 // cut returns the records of a list of rows, or of the file that a text names, and the name of their file.
 func (r *run) cut(ctx context.Context, entry *replay.Entry, node *yaml.Node) (_ datafile.Cutter, where string, end func(), _ error) {
-	if node.Kind == yaml.ScalarNode && node.Tag != "!!null" {
+	if namesFile(node) {
 		in, err := datafile.Open(ctx, r.beside(node.Value), strings.NewReader(""), "")
 		if err != nil {
 			return nil, "", nil, err
@@ -271,13 +276,37 @@ func (r *run) cut(ctx context.Context, entry *replay.Entry, node *yaml.Node) (_ 
 		}
 		return cut, in.Name, in.Close, err
 	}
-	records, err := r.payloads(node, entry.Fields())
+	cut, err := r.listed(node, entry.Fields())
+	return cut, r.Path, func() {}, err
+}
+
+func (r *run) listed(node *yaml.Node, fields []revision.WireField) (datafile.Cutter, error) {
+	records, err := r.payloads(node, fields)
 	starts := make([]connector.Start, len(records))
 	for i := range starts {
 		starts[i].Lines = node.Content[i].Line - 1
 	}
-	return datafile.Records(records, starts), r.Path, func() {}, err
+	return datafile.Records(records, starts), err
 }
+
+// readAnswers gives a lookup those of a list, or of the file that a text names.
+func (r *run) readAnswers(ctx context.Context, answers *replay.Answers, node *yaml.Node) error {
+	if namesFile(node) {
+		in, err := datafile.Open(ctx, r.beside(node.Value), strings.NewReader(""), "")
+		if err != nil {
+			return err
+		}
+		defer in.Close()
+		return answers.Read(in.Values(true))
+	}
+	cut, err := r.listed(node, nil)
+	if err != nil {
+		return err
+	}
+	return answers.Read(cut)
+}
+
+func namesFile(node *yaml.Node) bool { return node.Kind == yaml.ScalarNode && node.Tag != "!!null" }
 
 func (r *run) payloads(node *yaml.Node, fields []revision.WireField) ([][]byte, error) {
 	if node.Kind != yaml.SequenceNode && node.Tag != "!!null" {

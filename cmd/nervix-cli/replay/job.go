@@ -42,7 +42,7 @@ type Job struct {
 	Remark func(string)
 }
 
-// Input is an open file for an endpoint, an ingestor or a relay.
+// Input is an open file for an endpoint, an ingestor, a relay or a lookup.
 type Input struct {
 	Name string
 	*datafile.Input
@@ -93,7 +93,7 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 	r.plan.threads = datafile.NewThreads(j.Threads)
 	r.config = offline.Config{
 		Content: r.plan.Content, Secrets: r.plan.Secrets, Guests: r.plan.Guests, Start: j.Start, Report: func(event report.Event) { j.Failed(FailureOf(event)) },
-		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{},
+		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{}, Askers: r.plan.Askers(),
 	}
 	defer func() {
 		for _, out := range r.outputs {
@@ -148,6 +148,11 @@ func (j *Job) Empty() error {
 
 func (r *running) feeds(ctx context.Context) (feeds []offline.Feed, err error) {
 	for _, input := range r.Inputs {
+		if answers := r.plan.Answers(input.Name); answers != nil {
+			if err := answers.Read(input.Values(true)); err != nil {
+				return nil, err
+			}
+		}
 		for i, entry := range r.plan.Entries(input.Name) {
 			in := input.Input
 			if i > 0 {
@@ -291,7 +296,7 @@ func (r *running) conclude(left []offline.Leftover, feeds []offline.Feed) {
 func measuresTime(graph *revision.ExecutionRevision) bool {
 	for _, plan := range nodes[*revision.Processor](graph) {
 		switch operation := plan.Operation.(type) {
-		case *revision.Junction, *revision.Reingest:
+		case *revision.Junction, *revision.Reingest, *revision.Lookup:
 		case *revision.WindowProcessor:
 			if operation.Width.Duration > 0 || operation.Emit != nil && operation.Emit.TTL > 0 {
 				return true

@@ -27,6 +27,7 @@ type Plan struct {
 	graph    *Graph
 	threads  *datafile.Threads
 	entries  map[string][]Entry
+	answers  map[string]*Answers
 	// declared is the revision without the ingestors that feed relays.
 	declared *revision.ExecutionRevision
 }
@@ -53,7 +54,7 @@ type Exit struct {
 
 // Selection says what of a graph runs, and on what.
 type Selection struct {
-	// Inputs name endpoints, ingestors or relays. The empty name stands for the only way in.
+	// Inputs name endpoints, ingestors, relays, or the lookups that they answer. The empty name stands for the only way in.
 	Inputs []string
 	// Time names the field that tells when a record arrives. Empty takes that of TIMESTAMP AT.
 	Time string
@@ -67,7 +68,7 @@ func usage(format string, arguments ...any) error {
 
 // Plan prepares the graph for inputs.
 func (g *Graph) Plan(selection Selection) (*Plan, error) {
-	p := &Plan{Content: g.content, Secrets: g.Secrets, Guests: g.Guests, graph: g, entries: map[string][]Entry{}}
+	p := &Plan{Content: g.content, Secrets: g.Secrets, Guests: g.Guests, graph: g, entries: map[string][]Entry{}, answers: map[string]*Answers{}}
 	whole, err := g.revise(g.models)
 	if err != nil {
 		return nil, err
@@ -80,9 +81,18 @@ func (g *Graph) Plan(selection Selection) (*Plan, error) {
 		if _, known := ingestors[input]; known {
 			continue
 		}
-		var relay *revision.Relay
-		if ingestors[input], relay, err = p.resolve(input); err != nil {
-			return nil, err
+		names, relay, unresolved := p.resolve(input)
+		if names == nil { // a lookup goes before a relay of its name
+			named, err := p.expectAnswers(input)
+			if err != nil {
+				return nil, err
+			}
+			if named {
+				continue
+			}
+		}
+		if ingestors[input] = names; unresolved != nil {
+			return nil, unresolved
 		}
 		if relay != nil {
 			name := fmt.Sprintf("%s%d", addedPrefix, len(ingestors))

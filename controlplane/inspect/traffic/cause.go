@@ -167,10 +167,18 @@ func (p *part) obstacle() (document.Cause, bool) {
 		case a.Unattended:
 			return p.cause(node, document.ReasonNoConsumer, "no program consumes its batches"), true
 		case len(p.inputs) > 0 && a.Connection != nil && a.Connection.Fault != nil: // a source that fails holds nothing up
-			return p.cause(node, document.ReasonFailingSink, "its sink fails: %s", a.Connection.Fault.Message), true
+			return p.cause(node, document.ReasonFailingSink, "its %s fails: %s", p.system(), a.Connection.Fault.Message), true
 		}
 	}
 	return document.Cause{}, false
+}
+
+// system names what a step with inputs is connected to.
+func (p *part) system() string {
+	if p.shown.Join != nil {
+		return "lookup"
+	}
+	return "sink"
 }
 
 // occupation names what a step has spent most of its time on.
@@ -180,7 +188,7 @@ func (p *part) occupation() document.Cause {
 	switch most {
 	case r.Working:
 	case r.Sink:
-		reason, what = document.ReasonSlowSink, "waits for its sink"
+		reason, what = document.ReasonSlowSink, "waits for its "+p.system()
 	case r.Gate:
 		reason, what = document.ReasonPause, "stands at the gate of a pause"
 	case r.State:

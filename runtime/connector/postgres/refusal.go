@@ -70,11 +70,16 @@ func reason(e *pgconn.PgError) string {
 
 func class(e *pgconn.PgError) string { return e.Code[:min(2, len(e.Code))] }
 
+// mayBeOfValues is false for an error of the session, the server or the statement. One with a position lies in the
+// statement, unless a type has parsed a value.
+func mayBeOfValues(e *pgconn.PgError) bool {
+	return e.SeverityUnlocalized == "ERROR" && !strings.Contains(passing, class(e)) && (e.Position == 0 || e.Where != "")
+}
+
 // judge turns the error of an insertion into the refusal of a row, into trouble, or into an unexplained answer.
 func (d *database) judge(ctx context.Context, err error, alone bool) error {
 	e, answered := errors.AsType[*pgconn.PgError](err)
-	// An error with a position lies in the statement, unless a type has parsed a value.
-	if !answered || e.SeverityUnlocalized != "ERROR" || strings.Contains(passing, class(e)) || e.Position != 0 && e.Where == "" {
+	if !answered || !mayBeOfValues(e) {
 		return d.trouble(err)
 	}
 	facts := "SQLSTATE " + e.Code

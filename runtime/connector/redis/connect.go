@@ -26,7 +26,7 @@ const Name = driver.Redis
 // silence is how long a server may take for a connection or an answer.
 const silence = 15 * time.Second
 
-// database is the path of an address. Only streams belong to a database.
+// database is the path of an address. Channels do not belong to a database.
 var database = regexp.MustCompile(`^/?\d*$`)
 
 var form = remote.Form{
@@ -52,9 +52,9 @@ type dialer struct {
 	tls     *tls.Config // nil without TLS
 	login   []any       // the arguments of AUTH
 	silence time.Duration
-	// database is that of the address, which dial selects only for streams.
+	// database is that of the address, which dial selects only for streams and keys.
 	database string
-	streams  bool
+	selects  bool
 }
 
 // newDialer checks the settings of a client.
@@ -125,7 +125,7 @@ func (d *dialer) dial(ctx context.Context) (*connection, error) {
 			return nil, explain("the login", err)
 		}
 	}
-	if d.streams && d.database != "" {
+	if d.selects && d.database != "" {
 		if _, err := c.Do("SELECT", d.database); err != nil {
 			c.cut()
 			return nil, explain("the database", err)

@@ -23,7 +23,7 @@ func OpenStreamSink(_ context.Context, config connector.SinkConfig) (connector.S
 	if err != nil {
 		return nil, err
 	}
-	d.streams = true
+	d.selects = true
 	s := &sink{dialer: d, stream: plan, window: pipelined, emitter: config.Emitter, notices: config.Notices}
 	if s.confirms = config.Delivery.Mode != revision.AckModeNoAck; s.confirms {
 		s.window = min(connector.NewWindow(config.Delivery, silence).Size, pipelined)

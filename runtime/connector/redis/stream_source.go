@@ -65,7 +65,7 @@ func openGroup(config connector.SourceConfig, abandoned time.Duration) (connecto
 	if err != nil {
 		return nil, err
 	}
-	d.streams = true
+	d.selects = true
 	g := &group{dialer: d, config: config, plan: *plan, abandoned: abandoned, stream: pushed.NewStream[string](config, plan.Instances, plan.Stream, plan.Group)}
 	g.plan.Client = 0 // an index of one revision
 	g.unmarked.Store(time.Now().UnixNano())

@@ -60,13 +60,14 @@ func (c *client) get(ctx context.Context, method string, target *url.URL, body s
 				return nil, nil, err
 			}
 		}
-		if answer, got, err := c.roundTrip(ctx, withBody(request)); !c.expired(answer) || !first {
+		if answer, got, err := c.roundTrip(ctx, withBody(request), mostPayload); !c.expired(answer) || !first {
 			return answer, got, err
 		}
 	}
 }
 
-func (c *client) roundTrip(ctx context.Context, request *http.Request) (*http.Response, []byte, error) {
+// roundTrip makes one request, whose answer may have so many bytes.
+func (c *client) roundTrip(ctx context.Context, request *http.Request, most int) (*http.Response, []byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
 	answer, err := c.transport.RoundTrip(request.WithContext(ctx))
@@ -80,11 +81,11 @@ func (c *client) roundTrip(ctx context.Context, request *http.Request) (*http.Re
 		delay, err := unwanted(answer)
 		return answer, body, &connector.Postponed{Cause: err, For: delay}
 	}
-	switch body, err := io.ReadAll(io.LimitReader(answer.Body, mostPayload+1)); {
+	switch body, err := io.ReadAll(io.LimitReader(answer.Body, int64(most)+1)); {
 	case err != nil:
 		return nil, nil, c.overdue(ctx, err)
-	case len(body) > mostPayload:
-		return nil, nil, &failure.PayloadTooLarge{Limit: mostPayload}
+	case len(body) > most:
+		return nil, nil, &failure.PayloadTooLarge{Limit: uint64(most)}
 	default:
 		return answer, body, nil
 	}

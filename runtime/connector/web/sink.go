@@ -154,7 +154,7 @@ func (s *sink) exchange(ctx context.Context, bare *http.Request, messages []conn
 		request.ContentLength = int64(len(body))
 		request.GetBody = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(body)), nil }
 	}
-	answer, err := s.follow(ctx, &request)
+	answer, err := s.follow(ctx, &request, s.call)
 	if err != nil {
 		if s.chunk.Failed(len(messages)); isTimeout(err) {
 			err = &failure.Unconfirmed{Waited: s.timeout}
@@ -181,10 +181,10 @@ func (s *sink) exchange(ctx context.Context, bare *http.Request, messages []conn
 
 // follow makes a call, and the calls that 307 and 308 ask for within the origin. Another origin would get the
 // records and the credentials without anybody having named it.
-func (s *sink) follow(ctx context.Context, request *http.Request) (*http.Response, error) {
+func (s *sink) follow(ctx context.Context, request *http.Request, call func(context.Context, *http.Request) (*http.Response, error)) (*http.Response, error) {
 	var detour *http.Response
 	for left := mostRedirects; ; left-- {
-		answer, err := s.call(ctx, request)
+		answer, err := call(ctx, request)
 		// A gateway sends who is not logged in to a page that answers 200 to anything.
 		if err == nil && detour != nil && answer.StatusCode/100 == 2 && isPage(answer) {
 			s.notices.Warn("redirect", "307 leads to a web page, such as that of a login, so the records wait; if it does take them, name it in PATH")

@@ -28,10 +28,15 @@ func (s *sink) repeats(answer *http.Response) bool {
 	switch {
 	case status/100 == 2 || s.fails(status):
 		return false
-	case slices.Contains(s.repeated, status) || answer.Header.Get("Retry-After") != "":
+	case s.postpones(answer):
 		return true
 	}
 	return !blamesContent(status) && (s.plan.Fixed || !blamesTarget(status))
+}
+
+// postpones reports whether the user or the server has said that a request with this answer is to be repeated.
+func (s *sink) postpones(answer *http.Response) bool {
+	return slices.Contains(s.repeated, answer.StatusCode) || answer.Header.Get("Retry-After") != ""
 }
 
 func isPage(answer *http.Response) bool {

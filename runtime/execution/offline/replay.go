@@ -7,9 +7,11 @@ import (
 	"slices"
 	"time"
 
+	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"nervix/generated/driver"
+	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
@@ -37,6 +39,8 @@ type Config struct {
 	// Relays get the batches of relays, and Emitters the messages of emitters, by name. An error ends the replay.
 	Relays   map[string]func(*batch.Batch) error
 	Emitters map[string]func([]connector.Message) error
+	// Askers stand in for the systems of lookups, by the names of their joins. A row that reaches any other ends the replay.
+	Askers map[string]connector.Asker
 	// Start is the time at which the clock begins when no record tells one.
 	Start int64
 }
@@ -299,7 +303,7 @@ func (r *Replay) connectors(desired *revision.ExecutionRevision) connector.Regis
 			return replaySink{r, take}, nil
 		},
 	}
-	systems := connector.Registry{}
+	systems := connector.Registry{"": {OpenAsker: r.openAsker}} // a lookup goes by the system of its client, and these have none
 	for i := range desired.Nodes {
 		switch plan := desired.Nodes[i].Plan.(type) {
 		case *revision.Ingestor:
@@ -310,6 +314,27 @@ func (r *Replay) connectors(desired *revision.ExecutionRevision) connector.Regis
 	}
 	return systems
 }
+
+func (r *Replay) openAsker(config connector.AskerConfig) (connector.Asker, error) {
+	return cmp.Or[connector.Asker](r.config.Askers[config.Join], unanswered{r, config.Join}), nil
+}
+
+// unanswered is the system of a lookup that has no stand-in. Its rows must neither wait for ever nor pass for missing.
+type unanswered struct {
+	replay *Replay
+	join   string
+}
+
+func (u unanswered) Ask(_ context.Context, _ []arrow.Array, rows []int32, answers *connector.Answers) error {
+	lack := &failure.UsageError{Reason: "join '" + u.join + "' asks another system; give its answers under its name, as in --in NAME=FILE"}
+	u.replay.err, u.replay.muted = cmp.Or[error](u.replay.err, lack), true
+	for _, row := range rows {
+		answers.Fail(row, lack)
+	}
+	return nil
+}
+
+func (unanswered) Close(context.Context) {}
 
 // unusedSource is the source of an ingestor in a replay, which is handed its records.
 type unusedSource struct{}

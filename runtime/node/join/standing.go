@@ -8,7 +8,6 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/node/operator"
-	"nervix/runtime/partition"
 )
 
 // gauges are what a join shows. Its partitions share their series, so each adds what has changed for it.
@@ -58,13 +57,7 @@ func bufferLimit(env *operator.Environment, step revision.Identity) int64 {
 	if env.Budget == nil {
 		return 0
 	}
-	parts := int64(0)
-	for i := range env.Revision.Nodes {
-		if n := &env.Revision.Nodes[i]; partition.Step(n.Identity) == step && (n.Placement.Primary == "" || n.Placement.Primary == env.Host) {
-			parts++
-		}
-	}
-	return env.Budget.Limit() / 8 / max(parts, 1)
+	return env.Budget.Limit() / 8 / env.Partitions(step)
 }
 
 // show measures the buffer, and brings all that is shown up to date.

@@ -12,6 +12,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/forward"
 	"nervix/runtime/guest"
+	"nervix/runtime/partition"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
 	"nervix/runtime/store/content"
@@ -121,6 +122,17 @@ func (e *Environment) Holding(identity revision.Identity) connector.Holding {
 	return func(read func() int64) (stop func()) {
 		return e.Budget.Watch(metric.HoldingClients, e.Revision.Domain, OwnerOf(identity), read)
 	}
+}
+
+// Partitions returns how many of a declared step run on this node, and at least one.
+func (e *Environment) Partitions(step revision.Identity) int64 {
+	parts := int64(0)
+	for i := range e.Revision.Nodes {
+		if n := &e.Revision.Nodes[i]; partition.Step(n.Identity) == step && (n.Placement.Primary == "" || n.Placement.Primary == e.Host) {
+			parts++
+		}
+	}
+	return max(parts, 1)
 }
 
 // OwnerOf names a node in the accounts.

@@ -1,5 +1,7 @@
 package operator
 
+import "nervix/generated/message"
+
 // The sides of a join.
 const (
 	Left = iota
@@ -66,4 +68,7 @@ type JoinStanding struct {
 	CaughtUp int64
 	// WaitsFor names the ingestor that the stored left rows wait for; it is empty without such rows.
 	WaitsFor string
+	// Lookup is nil unless the join asks another system, and Readiness until it has tried that.
+	Lookup    *message.LookupReading
+	Readiness *Readiness
 }

@@ -116,7 +116,7 @@ func (o *options) run(ctx context.Context) error {
 func (o *options) connectors(table *intake.Table) connector.Registry {
 	systems := connector.Registry{intake.Name: intake.System(table), "NATS": nats.System(), "KAFKA": kafka.System(), "MQTT": mqtt.System()}
 	systems["HTTP"] = connector.System{OpenSink: web.OpenSink}
-	systems["POSTGRES"] = connector.System{OpenSink: postgres.Open}
+	systems["POSTGRES"] = connector.System{OpenSink: postgres.Open, OpenAsker: postgres.OpenAsker}
 	if o.in == "file" {
 		systems[intake.Name] = connector.System{OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) {
 			return &fileSource{path: o.source, ready: make(chan struct{}), allocated: &o.allocated}, nil

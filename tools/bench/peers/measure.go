@@ -45,7 +45,7 @@ type result struct {
 
 // measure makes all runs of a row, peer and product in turn.
 func (b *bench) measure(r *row, withPeer bool) {
-	if r.out == byPostgres && postgresPrograms() == "" {
+	if (r.out == byPostgres || r.asks) && postgresPrograms() == "" {
 		fmt.Fprintf(os.Stderr, "%-10s is left out: PostgreSQL is not installed\n", r.name)
 		return
 	}
@@ -110,8 +110,11 @@ func (b *bench) set(r *row, d *dataset) *setting {
 
 // openBroker starts the broker of a row; Kafka and RabbitMQ get their records before the run.
 func (b *bench) openBroker(r *row, d *dataset, s *setting) {
-	if r.out == byPostgres {
+	if r.out == byPostgres || r.asks {
 		s.broker = b.startPostgres()
+	}
+	if r.asks {
+		fillTable(s.broker, d)
 	}
 	program := filepath.Join(b.bin, "broker")
 	switch r.in {

@@ -67,16 +67,35 @@ func forked(pid int) (sum time.Duration) {
 	return sum
 }
 
+func connectPostgres(server *child) (conn *pgx.Conn) {
+	eventually(server, "PostgreSQL does not answer", func() bool {
+		var err error
+		conn, err = pgx.Connect(context.Background(), postgresURL)
+		return err == nil
+	})
+	return conn
+}
+
+// fillTable makes the table of a lookup, with a row for each record.
+func fillTable(server *child, d *dataset) {
+	ctx, conn := context.Background(), connectPostgres(server)
+	_, err := conn.Exec(ctx, "CREATE UNLOGGED TABLE items (id bigint PRIMARY KEY, value text, tenant text, amount float8, ts timestamptz)")
+	check(err)
+	_, err = conn.CopyFrom(ctx, pgx.Identifier{"items"}, []string{"id", "value", "tenant", "amount", "ts"}, pgx.CopyFromSlice(d.facts.records, func(i int) ([]any, error) {
+		var r item
+		err := json.Unmarshal(d.record(i), &r)
+		return []any{r.ID, r.Value, r.Tenant, r.Amount, r.TS}, err
+	}))
+	check(err)
+	_, err = conn.Exec(ctx, "VACUUM ANALYZE items")
+	check(err)
+	check(conn.Close(ctx))
+}
+
 // watchTable makes the table of a run. It follows a sequence instead of counting rows, so that watching costs nothing.
 // At the end it counts the rows and compares each with its record.
 func watchTable(server *child, d *dataset) *sink {
-	ctx := context.Background()
-	var conn *pgx.Conn
-	eventually(server, "PostgreSQL does not answer", func() bool {
-		var err error
-		conn, err = pgx.Connect(ctx, postgresURL)
-		return err == nil
-	})
+	ctx, conn := context.Background(), connectPostgres(server)
 	_, err := conn.Exec(ctx, "CREATE TABLE items (place bigserial, id bigint, value text, tenant text, amount float8, ts timestamptz)")
 	check(err)
 	s := &sink{}

@@ -6,6 +6,7 @@ type row struct {
 	in, out    way
 	repeats    bool // the input repeats one record in ten
 	guest      bool // the graph has a WASM processor
+	asks       bool // the graph looks the records up in PostgreSQL
 	records    int
 	perPost    int // records in one HTTP body or Arrow batch
 	expect     func(*facts) int
@@ -77,6 +78,10 @@ var rows = []row{
 	{
 		name: "postgres", work: "as w1b-lines, answered when the rows are committed", in: byHTTP, out: byPostgres, perPost: 100,
 		records: 2_000_000, expect: kept, graph: "postgres.nspl", peer: "postgres.yaml", target: 3,
+	},
+	{
+		name: "lookup", work: "as http-out, each result read from PostgreSQL by its id", in: byHTTP, out: byHTTP, perPost: 100, asks: true,
+		records: 2_000_000, expect: kept, graph: "lookup.nspl", beside: "postgres",
 	},
 	{
 		name: "guest", work: "as w1a, in a guest in Go", in: byFile, out: byFile, guest: true,
