@@ -54,6 +54,7 @@ var (
 		"RABBITMQ":       {ingestor("RABBITMQ c QUEUE t MODE ACK SEQUENTIAL ACK TIMEOUT 1s" + retry + " ON QUIESCE SUSPEND"), "RABBITMQ", "addr", "amqp://u:{{ secret a }}@h/%2f"},
 		"REDIS STREAM":   {ingestor("REDIS STREAM c KEY t GROUP g"), "REDIS", "addr", "redis://h"},
 		"NATS JETSTREAM": {ingestor("NATS JETSTREAM c STREAM t CONSUMER g"), "NATS", "addr", "nats://h"},
+		"POSTGRES":       {ingestor("POSTGRES c PUBLICATION p SLOT s"), "POSTGRES", "addr", "postgres://u:{{ secret a }}@h/db"},
 		"ZEROMQ":         {ingestor("ZEROMQ c"), "ZEROMQ", "addr", "tcp://h:1"},
 		"SYSLOG":         {ingestor("SYSLOG c MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "SYSLOG", "addr", ":6514"},
 	}
@@ -131,6 +132,11 @@ func TestEveryRunningConnectorJudgesItsClientBeforehand(t *testing.T) {
 		if judge != nil {
 			conform(name, sources[name])
 		}
+	}
+	for name, target := range map[string]string{"POSTGRES": "POSTGRES c TABLE t KEY {'id' = id}", "REDIS PUBSUB": "REDIS c KEY 'k'", "HTTP": "HTTP c PATH '/'"} {
+		asking := sinks[name]
+		asking.step = "CREATE JOIN x FROM r WITH " + target + " DECODE USING s ON MISSING DROP TO other INHERIT ALL;"
+		conform("the lookup in "+name, asking)
 	}
 	ofFiles := map[string]bool{"ICEBERG": true, "PARQUET": true, "LINES": true} // their clients need no address; see lake_test.go
 	for name, judge := range Checks().Sinks {

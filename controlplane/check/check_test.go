@@ -109,7 +109,7 @@ func TestWarningsOfJoinsAndTables(t *testing.T) {
 	}
 	changes := func(snapshot, set string) string {
 		return "CREATE CLIENT c TYPE POSTGRES CONFIG {'addr' = 'postgres://u@h/d'};" +
-			"CREATE INGESTOR t FROM POSTGRES c PUBLICATION p SLOT s " + snapshot + fields + "INTO t INHERIT ALL " + set + ";"
+			"CREATE INGESTOR i FROM POSTGRES c PUBLICATION p SLOT s " + snapshot + fields + "INTO t INHERIT ALL " + set + ";"
 	}
 	join := func(right, match string) string {
 		return "CREATE JOIN j FROM l WITH " + right + " ON k = right.k MATCH " + match + " ON MISSING DROP INTO j;"

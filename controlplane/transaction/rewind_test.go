@@ -72,7 +72,7 @@ func TestRewindsThatAreRefused(t *testing.T) {
 		"REWIND INGESTOR grouped;":                         "its offsets belong to the consumer group 'g'",
 		"REWIND INGESTOR posted;":                          "FROM ENDPOINT cannot read its records again",
 		"REWIND INGESTOR shops TO '2026-01-01T00:00:00Z';": "PostgreSQL keeps no earlier rows",
-		"DROP INGESTOR orders; REWIND INGESTOR orders;":    "ingestor 'orders' does not exist",
+		"DROP INGESTOR orders; REWIND INGESTOR orders;":    "unknown ingestor 'orders'",
 	} {
 		_, err := planCapturing(t, text)
 		require.ErrorContains(t, err, want)

@@ -46,6 +46,9 @@ var nodes = map[int]node{
 
 // clause tells in which clause of the language the cursor is; nil when it is in none.
 func (r *reading) clause() *clause.Clause {
+	if r.within(nspl.NsplParserRULE_lookupTarget) {
+		return clause.LookupKey
+	}
 	for i, level := range r.levels {
 		if found, ok := simple[level.Rule]; ok {
 			return found

@@ -57,7 +57,7 @@ func (r *reading) read(scope model.Scope) []Column {
 	case clause.Left:
 		return r.fields(nspl.SlotRelay, r.sided("left")...)
 	case clause.Right:
-		return r.fields(nspl.SlotRelay, r.sided("right", "with")...)
+		return merge(r.fields(nspl.SlotRelay, r.sided("right", "with")...), r.decoded())
 	case clause.Error:
 		return columns(shape.ErrorRecord().Fields)
 	}
@@ -100,9 +100,7 @@ func ColumnType(field *model.SchemaField) string {
 func (r *reading) input() []Column {
 	switch {
 	case r.within(nspl.NsplParserRULE_createIngestor, nspl.NsplParserRULE_alterIngestor):
-		fields := r.fields(nspl.SlotCodec, r.names(nspl.SlotCodec, nspl.NsplParserRULE_decoding)...)
-		fields = merge(fields, r.decoded())
-		fields = merge(fields, r.fields(nspl.SlotSchema, r.names(nspl.SlotSchema, nspl.NsplParserRULE_clientSource)...))
+		fields := merge(r.decoded(), r.fields(nspl.SlotSchema, r.names(nspl.SlotSchema, nspl.NsplParserRULE_clientSource)...))
 		if len(fields) > 0 {
 			return fields
 		}
@@ -135,8 +133,9 @@ func (r *reading) input() []Column {
 	return nil
 }
 
-// decoded returns the fields that DECODE declares itself.
-func (r *reading) decoded() (fields []Column) {
+// decoded returns the fields that DECODE declares, or those of its codec.
+func (r *reading) decoded() []Column {
+	fields := r.fields(nspl.SlotCodec, r.names(nspl.SlotCodec, nspl.NsplParserRULE_decoding)...)
 	for _, n := range r.named {
 		if n.Slot.Rule == nspl.NsplParserRULE_freshField && (n.Levels[0].Rule == nspl.NsplParserRULE_decodedField || n.Levels[0].Rule == nspl.NsplParserRULE_placedField) {
 			fields = append(fields, Column{r.word(n.Start), strings.ToUpper(r.word(n.Start + 1))})

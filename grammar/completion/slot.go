@@ -148,6 +148,9 @@ func (r *reading) declared(around int) []Column {
 	case nspl.NsplParserRULE_encodeRule:
 		return instants(r.last(nspl.SlotSchema))
 	case nspl.NsplParserRULE_timestamp:
+		if r.behind(1) == "." {
+			return instants(r.metadata())
+		}
 		return instants(r.input())
 	case nspl.NsplParserRULE_groupBy, nspl.NsplParserRULE_latestBy:
 		return r.input()

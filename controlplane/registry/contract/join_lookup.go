@@ -8,6 +8,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/runtime/net/httprule"
 )
 
 // VisitLookupJoin checks what a join asks another system, the codec of the answers, and routes that read both.
@@ -105,10 +106,13 @@ func (k lookupKey) VisitRedisLookup(m *model.RedisLookup) []typing.Expression {
 
 func (k lookupKey) VisitHTTPLookup(m *model.HTTPLookup) []typing.Expression {
 	k.atLeastOne("target.parallel", "PARALLEL MAX", m.Parallel)
-	k.requestLine("target", m.Method, m.Path, m.Body != nil)
+	k.requestLine("target", m.Method, m.Path, false)
 	key := []typing.Expression{k.sent("target.method", "METHOD", m.Method, datatype.KindString), k.sent("target.path", "PATH", m.Path, datatype.KindString)}
 	if m.Body == nil {
 		return key
+	}
+	if method, is := m.Method.(*model.StringLiteral); is && httprule.MethodFault(method.Value, true) != httprule.MethodFault(method.Value, false) {
+		k.report.Add("target.method", &failure.UnfitRequest{Part: "METHOD '" + method.Value + "'", Requirement: "takes no BODY"})
 	}
 	kind := datatype.KindString
 	k.resolved.MediaType = textType

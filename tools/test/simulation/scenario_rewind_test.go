@@ -115,7 +115,7 @@ func TestARewindIsCarriedOutOnce(t *testing.T) {
 		done, _ := c.backUp()
 		for _, file := range [][]byte{due, done} {
 			c.replaceNodes()
-			c.restore("RESTORE CLUSTER FROM 'x';", file)
+			c.restore("RESTORE DOMAIN served FROM 'x';", file)
 			c.out = c.newOutlet()
 			c.run(strings.Replace(c.out.client(), "CREATE", "CREATE OR REPLACE", 1), "START RESUME;")
 			c.hasCounted(2)
