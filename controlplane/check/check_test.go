@@ -117,6 +117,7 @@ func TestWarningsOfJoinsAndTables(t *testing.T) {
 	const (
 		reads  = "CREATE JUNCTION reads FROM l USING MATERIALIZED STATE m REQUIRED SKIP INTO reads;"
 		totals = "CREATE WINDOW PROCESSOR w FROM r WIDTH ALL GROUP BY k EMIT EACH 1s INTO totals SET n = sum(n);"
+		files  = "CREATE CLIENT disk TYPE FOLDER CONFIG {'path' = '/lake'}; CREATE %s EMITTER e FROM t TO PARQUET ON FOLDER disk LOCATION 'm' COMMIT EACH 1m MAX SIZE 1MiB;"
 		again  = "CREATE WINDOW PROCESSOR again FROM %s WIDTH ALL %s EMIT EACH 1s INTO again SET n = sum(n);"
 	)
 	for steps, want := range map[string]string{
@@ -133,6 +134,9 @@ func TestWarningsOfJoinsAndTables(t *testing.T) {
 		changes("", "SET gone = metadata.deleted") + join("t", "LATEST"):                 "valid",
 		changes("WITHOUT SNAPSHOT", "SET gone = metadata.deleted") + join("t", "LATEST"): "skips the rows that its tables already hold",
 		changes("", "") + join("t", "LATEST"):                                            "passes a delete on like any other row",
+
+		topic("earliest", keep) + join("t", "LATEST") + fmt.Sprintf(files, ""):         "ingestor 't' catches up only at each commit of emitter 'e'",
+		topic("earliest", keep) + join("t", "LATEST") + fmt.Sprintf(files, "DETACHED"): "valid",
 
 		join("r WHERE n > 0", "LATEST"):                                                      "a WHERE of join 'j' reads 'n'",
 		join("r WHERE k != ''", "LATEST"):                                                    "valid",

@@ -32,7 +32,7 @@ func joinWarnings(graph *registry.Graph, m model.Model) []error {
 		}
 		warnings = append(warnings, t.judge(inputs)...)
 		if _, latest := m.Match.(*model.MatchLatest); latest {
-			warnings = slices.Concat(warnings, joinedTable(graph, m), unpausedSources(graph, m))
+			warnings = slices.Concat(warnings, joinedTable(graph, m), committedTable(graph, m), unpausedSources(graph, m))
 		}
 	}
 	return warnings
@@ -178,6 +178,34 @@ func joinedTable(graph *registry.Graph, m *model.Join) []error {
 		}
 	}
 	return nil
+}
+
+// committedTable warns of a commit that a source of the table waits for. The source has not caught up before it.
+func committedTable(graph *registry.Graph, m *model.Join) (warnings []error) {
+	for _, step := range graph.Upstream(registry.Relays(m.Right.Inputs)...) {
+		found, _ := graph.Find(step)
+		ingestor, is := found.(*model.Ingestor)
+		if !is || !seesBacklog(ingestor.Source) {
+			continue
+		}
+		for _, emitter := range awaitedEmitters(graph, step, map[model.Key]bool{}) {
+			if commitOf(emitter.Sink) != nil {
+				warnings = append(warnings, &failure.IncompleteTable{
+					Reason: "ingestor '" + step.Name + "' catches up only at each commit of emitter '" + emitter.Name + "', and the left rows wait for that",
+					Advice: "feed the emitter from a second ingestor, or make it DETACHED", Place: failure.AtPath("right"),
+				})
+			}
+		}
+	}
+	return warnings
+}
+
+func seesBacklog(source model.Source) bool {
+	switch source.(type) {
+	case *model.KafkaSource, *model.JetStreamSource, *model.RedisStreamSource:
+		return true
+	}
+	return false
 }
 
 // unpausedSources finds the left sources of MATCH LATEST that also feed such a table. Pausing them could stop both joins.

@@ -43,6 +43,12 @@ func (h *Host) Branches() *branch.Registry { return h.branches }
 // Taking implements operator.Host.
 func (h *Host) Taking() bool { return h.taking }
 
+// Unpublished implements operator.Host.
+func (h *Host) Unpublished() func() bool {
+	passed := h.writeAhead.outbox.Fence()
+	return func() bool { return !passed() }
+}
+
 // SourcesStarted implements operator.Host.
 func (h *Host) SourcesStarted() bool {
 	return !slices.ContainsFunc(h.upstream.Load().sources, func(s watermark.Progress) bool { return !s.Started() })

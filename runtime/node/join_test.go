@@ -171,6 +171,21 @@ func TestOneChangeOfAJoinHasBoundedResults(t *testing.T) {
 	require.False(t, slices.Contains(seen[0][:], false) || slices.Contains(seen[1][:], false))
 }
 
+func TestAJoinWaitsForTheWriteOfAFullChange(t *testing.T) {
+	const partners = 70_000
+	j := newJoining(t, revision.Join{Match: within})
+	j.load(right, partners, func(int64) (key, at int64) { return 1, 0 })
+	j.feed(left, event{tenant: "a", key: 1, id: 1})
+	j.feed(left, event{tenant: "a", key: 1, id: 2})
+	for _, want := range []int{1 << 16, 1 << 16, 2*partners - 2<<16} {
+		j.task.tick(t.Context())
+		j.write(false)
+		rows := 0
+		j.take(func(_ int, b *batch.Batch) { rows += b.Rows })
+		require.Equal(t, want, rows)
+	}
+}
+
 func TestARowWithOverAMillionPartnersFails(t *testing.T) {
 	j := newJoining(t, revision.Join{Match: within, After: 999_999, KeepsMissing: true})
 	j.env.Saves = false

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"sync/atomic"
@@ -18,6 +19,8 @@ const (
 	briskProbe = 50 * time.Millisecond
 	// mostAhead is how far a source may be ahead of the slowest one while the buffer is full.
 	mostAhead = int64(10 * time.Second)
+	// usualPatience stands for IDLE in a join that has none.
+	usualPatience = int64(10 * time.Second)
 	// forever is the time of what is not due, and of a wish for nothing.
 	forever = int64(math.MaxInt64)
 )
@@ -68,6 +71,8 @@ type trip struct {
 	barrier *barrier // nil once it was read
 	from    *upstream
 	sent    int64
+	// latest is the latest time of the rows that the side had brought when the barrier was sent.
+	latest int64
 	// rested is the earliest time for the next one.
 	rested int64
 }
@@ -233,19 +238,12 @@ func (s *sides) send(t *trip, i int, now int64, wish *operator.Wish, pause *mess
 	probe := &message.SideProbe{Join: s.task.unit.Name, Side: uint8(i), Pause: pause}
 	for at, name := range from.names {
 		latest, known := s.latest[name]
-		if !known {
-			latest = watermark.None
-		}
-		// Rows are saved with their times, and may be ahead of the last barrier.
-		if !from.ownTimes() && s.timed(i) {
-			latest = max(latest, wish.Latest[i])
-		}
-		if latest != watermark.None && !slices.Contains(from.names[:at], name) {
+		if known && !slices.Contains(from.names[:at], name) {
 			probe.Resume = append(probe.Resume, message.SourceLatest{Ingestor: name, Latest: latest})
 		}
 	}
 	b := &barrier{hops: from.hops, Barrier: message.Barrier{Aligned: s.timed(i), Mark: watermark.Any, Held: forever, Side: probe}}
-	*t = trip{barrier: b, from: from, sent: now}
+	*t = trip{barrier: b, from: from, sent: now, latest: wish.Latest[i]}
 	b.send()
 }
 
@@ -266,7 +264,7 @@ func (s *sides) pause(on bool) *message.SourcePause {
 
 // question lets left sources idle only while the buffer is full, so that a silent left side does not stop the right one.
 func (s *sides) question(i int, t *trip, wish *operator.Wish) watermark.Question {
-	q := watermark.Question{Sent: t.sent, Idle: forever, Latest: wish.Latest[i]}
+	q := watermark.Question{Sent: t.sent, Idle: forever, Latest: t.latest, Patience: cmp.Or(s.plan.Idle, usualPatience)}
 	if s.plan.Match != revision.JoinMatchLatest && (i == operator.Right || wish.Over) {
 		q.Idle = s.plan.Idle
 	}

@@ -24,8 +24,9 @@ type Question struct {
 	Sent int64
 	// Idle is the silence after which a source advances to the time that it has caught up with; Any for never.
 	Idle int64
-	// Latest is the latest time of a row that the side has brought. It counts while no source has delivered since it started.
-	Latest int64
+	// Latest is the latest time of the rows that the side had brought. No source may know it, because the source has restarted,
+	// or because those rows have failed and will come again. It therefore counts only after a silence of Patience.
+	Latest, Patience int64
 }
 
 // Answer is how far the sources of a side have come.
@@ -80,20 +81,28 @@ func (s *Side) ingestor(readings []message.SourceReading, q Question, leading in
 	if readings[0].Listens {
 		a.Mark, a.Next = s.listen(readings)
 	}
+	forgotten := q.Latest > leading && !busy && (latest != None || leading == None && a.Next == Any)
 	switch {
-	case a.Next == Any && leading == None && q.Latest != None:
-		a.Next = min(q.Sent, clock.Add(q.Latest, max(0, silence-jitter)))
-		a.Mark = a.Next
-	case latest == None:
+	case latest == None && !forgotten:
 		return a
-	case !busy && latest < clock.Sub(leading, UnsetClock):
+	case latest != None && !busy && latest < clock.Sub(leading, UnsetClock):
 		a.Mark, a.Next = Any, Any
+		return a
+	case latest == None:
+		a.Mark, a.Next = None, None
 	}
-	if silence >= max(q.Idle, 1) {
-		a.Mark, a.Next = max(a.Mark, a.CaughtUp), max(a.Next, a.CaughtUp)
-	} else if q.Idle != Any {
-		a.Idling = q.Idle - silence
+	// after raises the watermark once the source has been silent for a span.
+	after := func(span, time int64) {
+		if silence >= max(span, 1) {
+			a.Mark, a.Next = max(a.Mark, time), max(a.Next, time)
+		} else if span != Any {
+			a.Idling = min(a.Idling, span-silence)
+		}
 	}
+	if forgotten {
+		after(q.Patience, min(q.Sent, clock.Add(q.Latest, max(0, silence-jitter))))
+	}
+	after(q.Idle, a.CaughtUp)
 	return a
 }
 

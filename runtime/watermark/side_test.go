@@ -62,7 +62,10 @@ func TestTheTimeOfASide(t *testing.T) {
 		stored, want int64
 	}{
 		"no row yet":                    {[]message.SourceReading{read("a", "", None, 99)}, None, Any},
-		"no row since a restart":        {[]message.SourceReading{read("a", "", None, 1), read("b", "", None, 1)}, 7, 7},
+		"no row since a restart":        {[]message.SourceReading{read("a", "", None, 5), read("b", "", None, 5)}, 7, 7},
+		"a first post may come again":   {[]message.SourceReading{read("a", "", None, 4)}, 7, None},
+		"a later post may come again":   {[]message.SourceReading{read("a", "", 5, 4)}, 7, 5},
+		"it has not come again":         {[]message.SourceReading{read("a", "", 5, 5)}, 7, 7},
 		"one source has no row":         {[]message.SourceReading{read("a", "", 5, 0), read("b", "", None, 0)}, 7, 5},
 		"idle":                          {[]message.SourceReading{read("a", "", 5, 10)}, None, now - 3},
 		"one source is idle":            {[]message.SourceReading{read("b", "", 5, 10), read("a", "", 8, 9)}, None, 8},
@@ -72,7 +75,7 @@ func TestTheTimeOfASide(t *testing.T) {
 		"a backlog of two years":        {[]message.SourceReading{behind, read("b", "", now-9, 0)}, None, 5},
 	} {
 		var side Side
-		q := Question{Sent: now, Idle: 10, Latest: test.stored}
+		q := Question{Sent: now, Idle: 10, Latest: test.stored, Patience: 5}
 		require.Equal(t, test.want, side.Join(test.readings, q).Next, name)
 		answer := side.Join(test.readings, q)
 		require.Equal(t, []any{test.want, "a"}, []any{answer.Mark, answer.Slowest}, name)

@@ -50,6 +50,7 @@ func (n *Ingestor) Relink(awaited bool) {
 
 func (n *ingestor) Heed(probe *message.SideProbe) {
 	j, from, name := &n.joins, joinSide{probe.Join, probe.Side}, n.host.Identity().Name
+	queued := n.Held() > 0
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	// Only once: the times of an attempt that has failed must not come back.
@@ -61,6 +62,9 @@ func (n *ingestor) Heed(probe *message.SideProbe) {
 	j.resumed[from] = true
 	r := n.progress.Tell(name, n.host.Env().Host)
 	r.Listens = n.listens && n.progress.Dated()
+	if queued { // a full relay may have kept these rows from being observed
+		r.Silence = 0
+	}
 	if n.unread > 0 {
 		r.Lag = watermark.NoLag
 	}

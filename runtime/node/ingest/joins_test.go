@@ -11,6 +11,7 @@ import (
 	"nervix/generated/message"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/node/nodetest"
 )
 
 func TestWhichSourcesAJoinPauses(t *testing.T) {
@@ -47,4 +48,18 @@ func TestWhichSourcesAJoinPauses(t *testing.T) {
 		n.Tick(t.Context(), end)
 		require.Empty(t, paused("other", none))
 	})
+}
+
+func TestASourceWhoseRowsAreQueuedIsNotSilent(t *testing.T) {
+	p := newPages(t)
+	p.work.progress.Open()
+	silence := func() int64 {
+		var probe message.SideProbe
+		p.work.Heed(&probe)
+		return probe.Readings[0].Silence
+	}
+	p.work.host.Clock().(*nodetest.Clock).Time += int64(time.Minute)
+	require.Equal(t, int64(time.Minute), silence())
+	p.admit([]int64{1})
+	require.Zero(t, silence())
 }

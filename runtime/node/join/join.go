@@ -37,6 +37,8 @@ type join struct {
 	results  results
 	// unfinished tells that the last change has left work that is due.
 	unfinished bool
+	// unpublished keeps that work from going on before the results of the change have left. They would pile up behind a slow write.
+	unpublished func() bool
 	// LATEST keeps a deletion from its arrival, or from when the task has started. deletionsSince is the first such arrival, and
 	// committing the time of the next look at their logs.
 	started, deletionsSince, committing int64
@@ -202,13 +204,22 @@ func (j *join) enqueue(side int, id table.ID, row *table.Row) {
 
 // work does what is due, as far as one change may. Nothing is forgotten before all rows have had their turn.
 func (j *join) work(ctx context.Context, now int64) {
+	defer j.settle()
+	if j.braked() {
+		return
+	}
 	j.results.begin(now)
-	if j.unfinished = !j.pair(ctx) || !j.release(ctx); !j.unfinished {
+	j.unfinished = !j.pair(ctx) || !j.release(ctx)
+	if j.unfinished {
+		j.unpublished = j.host.Unpublished()
+	} else {
+		j.unpublished = nil
 		j.forget(now)
 		j.compact()
 	}
-	j.settle()
 }
+
+func (j *join) braked() bool { return j.unpublished != nil && j.unpublished() }
 
 func (j *join) compact() {
 	for side, rows := range j.rows {

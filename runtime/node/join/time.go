@@ -24,7 +24,7 @@ func behind(time, span int64) int64 {
 
 func (j *join) Deadline() (int64, bool) {
 	if j.unfinished {
-		return math.MinInt64, true
+		return math.MinInt64, !j.braked()
 	}
 	due, pending := j.host.Sides().Deadline(&j.wish)
 	if own := j.nextForgetting(); own != end && (!pending || own < due) {

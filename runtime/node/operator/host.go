@@ -51,6 +51,8 @@ type Host interface {
 
 	// Taking reports whether the state has taken the rows in process over from their sources.
 	Taking() bool
+	// Unpublished returns a function that reports whether any of the results so far still waits for its write or its turn.
+	Unpublished() func() bool
 	// SourcesStarted reports whether all sources upstream have started.
 	SourcesStarted() bool
 	// Sides returns what tells a join how far its sides have come. It is always the same.
