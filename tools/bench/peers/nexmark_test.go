@@ -24,7 +24,7 @@ import (
 	"nervix/tools/harness/launch"
 )
 
-// current keeps the highest version of each group of the queries 15 to 19.
+// current keeps the highest version of each group of a query.
 type current struct {
 	mu     sync.Mutex
 	groups map[string]version
@@ -34,6 +34,8 @@ type version struct {
 	Channel       string
 	Auction, Bids int
 	Bidder, Place int
+	Category      int
+	Item          string
 	Version       int64
 	line          []byte
 }
@@ -49,8 +51,8 @@ func (c *current) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 		key := fmt.Sprint(v.Channel, v.Auction)
-		if v.Bids == 0 { // the result is a bid: the last one of its bidder, or one with a rank
-			key = fmt.Sprint(v.Auction, cmp.Or(v.Place, v.Bidder))
+		if v.Bids == 0 && v.Item == "" { // the result is a category, the last bid of a bidder, or a bid with a rank
+			key = fmt.Sprint(v.Category, v.Auction, cmp.Or(v.Place, v.Bidder))
 		}
 		if v.Version > c.groups[key].Version {
 			v.line = bytes.Replace(bytes.TrimSpace(line), fmt.Appendf(nil, `"version":%d,`, v.Version), nil, 1)
@@ -69,7 +71,7 @@ func (c *current) read() (lines []byte, bids int) {
 }
 
 // TestAServerKeepsNexmarkCurrent posts the bids in parts. The day never ends, and after each part the results count every bid so far.
-// Those of the queries 18 and 19 count nothing. They come from a table of the bids, and are compared at the end.
+// Those of the queries 4, 9, 18 and 19 count nothing, and are compared only at the end.
 func TestAServerKeepsNexmarkCurrent(t *testing.T) {
 	duckdb := os.Getenv("DUCKDB")
 	if duckdb == "" {
@@ -81,10 +83,13 @@ func TestAServerKeepsNexmarkCurrent(t *testing.T) {
 	program, err := launch.Program("nervix-server", b.dir)
 	require.NoError(t, err)
 	writeEvents(b.dir, 50_000)
-	bids, err := os.ReadFile(filepath.Join(b.dir, "bid.jsonl"))
-	require.NoError(t, err)
-	tables := map[string]string{"q18": " LATEST BY auction, bidder", "q19": " LATEST BY ts, bidder, price"}
-	for _, name := range []string{"q15", "q16", "q17", "q18", "q19"} {
+	// These replacements make a table of what a window reads.
+	tables := map[string][]string{
+		"q04": {"INTO won SET", "EMIT EACH 10ms INTO won SET", "won WIDTH ALL", "won WIDTH ALL LATEST BY auction"},
+		"q18": {"WIDTH ALL", "WIDTH ALL LATEST BY auction, bidder"},
+		"q19": {"WIDTH ALL", "WIDTH ALL LATEST BY ts, bidder, price"},
+	}
+	for _, name := range []string{"q04", "q09", "q15", "q16", "q17", "q18", "q19"} {
 		t.Run(name, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), effort.Patience)
 			defer cancel()
@@ -101,40 +106,52 @@ func TestAServerKeepsNexmarkCurrent(t *testing.T) {
 			require.NoError(t, err)
 			defer func() { require.NoError(t, server.Stop()) }()
 
-			b.writeQuery("nexmark/" + name)
+			_, inputs := b.writeQuery("nexmark/" + name)
 			daily, err := os.ReadFile(filepath.Join(b.dir, "query.nspl"))
 			require.NoError(t, err)
-			graph := strings.NewReplacer(
-				"WIDTH ALL", "WIDTH ALL"+tables[name], "INTO result SET", "EMIT EACH 10ms INTO result SET version = window_version(),",
-				"NO_ACK SEQUENTIAL", "ACK PARALLEL MAX 10000",
-			).Replace(string(daily)) +
+			graph := strings.NewReplacer(append(tables[name],
+				"INTO result SET", "EMIT EACH 10ms INTO result SET version = window_version(),", "NO_ACK SEQUENTIAL", "ACK PARALLEL MAX 10000",
+			)...).Replace(string(daily)) +
 				"CREATE CLIENT sink TYPE HTTP CONFIG {'endpoint' = '" + sink.URL + "'};" +
 				"CREATE EMITTER out FROM result TO HTTP sink PATH '/' ENCODE JSON BATCH MAX MESSAGES 1000 MAX SIZE 1MiB; START;"
 			require.NoError(t, os.WriteFile(filepath.Join(b.dir, "query.nspl"), []byte(graph), 0o600))
 			run(cli, "--address", server.Session, "apply", "--yes", "query.nspl")
 
-			var got []byte
-			sent, counted := 0, 0
-			for part := range slices.Chunk(slices.Collect(bytes.Lines(bids)), 5000) {
-				answer, err := http.Post("http://"+server.HTTP+"/bid", "application/x-ndjson", bytes.NewReader(bytes.Join(part, nil)))
+			post := func(stream string, after func(rows int)) {
+				rows, err := os.ReadFile(filepath.Join(b.dir, stream+".jsonl"))
 				require.NoError(t, err)
-				require.NoError(t, answer.Body.Close())
-				require.Equal(t, http.StatusOK, answer.StatusCode)
-				if tables[name] != "" {
-					continue
+				for part := range slices.Chunk(slices.Collect(bytes.Lines(rows)), 5000) {
+					answer, err := http.Post("http://"+server.HTTP+"/"+stream, "application/x-ndjson", bytes.NewReader(bytes.Join(part, nil)))
+					require.NoError(t, err)
+					require.NoError(t, answer.Body.Close())
+					require.Equal(t, http.StatusOK, answer.StatusCode)
+					after(len(part))
 				}
-				for sent += len(part); counted < sent && ctx.Err() == nil; time.Sleep(4 * poll) {
-					got, counted = results.read()
+			}
+			if strings.Contains(inputs, "auction") {
+				post("auction", func(int) {})
+			}
+			sent, counted := 0, 0
+			post("bid", func(rows int) {
+				if !strings.Contains(graph, "bids = ") {
+					return
+				}
+				for sent += rows; counted < sent && ctx.Err() == nil; time.Sleep(4 * poll) {
+					_, counted = results.read()
 				}
 				require.Equal(t, sent, counted)
-			}
-			if tables[name] != "" {
-				run(cli, "--address", server.Session, "--domain", "nexmark", "-c", "STOP;") // its drain emits the last changes
-				got, _ = results.read()
-			}
-			require.NoError(t, os.WriteFile(filepath.Join(b.dir, "got.json"), got, 0o600))
+			})
 			run(duckdb, "-no-init", "-bail", "-f", "query.sql")
-			require.Equal(t, sortedRows(filepath.Join(b.dir, "want.json")), sortedRows(filepath.Join(b.dir, "got.json")))
+			want := sortedRows(filepath.Join(b.dir, "want.json"))
+			got := func() []string {
+				lines, _ := results.read()
+				require.NoError(t, os.WriteFile(filepath.Join(b.dir, "got.json"), lines, 0o600))
+				return sortedRows(filepath.Join(b.dir, "got.json"))
+			}
+			for !slices.Equal(want, got()) && ctx.Err() == nil {
+				time.Sleep(20 * poll)
+			}
+			require.Equal(t, want, got())
 		})
 	}
 }

@@ -240,3 +240,59 @@ func TestJoinsOnServers(t *testing.T) {
 		})
 	}
 }
+
+// TestTopicsOfChangesKeepTablesEqualToTheirSource reads the changes of one table in Debezium's envelope, and as a compacted topic.
+func TestTopicsOfChangesKeepTablesEqualToTheirSource(t *testing.T) {
+	const keys, rounds = 200, 3
+	in := &inbox{bodies: map[string][][]byte{}}
+	sink := httptest.NewServer(in)
+	t.Cleanup(sink.Close)
+	s := startServers(t, table{}, 1, 1)
+	s.execute("CREATE DOMAIN d;", "BEGIN;"+s.client+`
+		CREATE INGESTOR envelopes FROM KAFKA log TOPIC rows OFFSET BY DOMAIN
+		  DECODE JSON (op STRING, former I64 OPTIONAL PATH '$.before.id', id I64 OPTIONAL PATH '$.after.id', v I64 OPTIONAL PATH '$.after.v')
+		  INTO envelopes INHERIT v SET id = coalesce(message.id, message.former), gone = message.op = 'd';
+		CREATE INGESTOR compacted FROM KAFKA log TOPIC partners OFFSET BY DOMAIN ON TOMBSTONE KEEP DECODE JSON (v I64 OPTIONAL)
+		  INTO compacted INHERIT v SET id = metadata.key AS I64, gone = metadata.tombstone;
+		CREATE INGESTOR asked FROM ENDPOINT '/asked' DECODE JSON (id I64) INTO asked;
+		CREATE JOIN one FROM asked WITH envelopes ON id = right.id MATCH LATEST DELETE WHEN gone ON MISSING NULL INTO one INHERIT id SET a = right.v;
+		CREATE JOIN both FROM one WITH compacted ON id = right.id MATCH LATEST DELETE WHEN gone ON MISSING NULL
+		  INTO both INHERIT id SET a = coalesce(input.a, -1), b = coalesce(right.v, -1);
+		CREATE CLIENT sink TYPE HTTP CONFIG {'endpoint' = '`+sink.URL+`'};
+		CREATE EMITTER out FROM both TO HTTP sink PATH '/' ENCODE JSON BATCH MAX MESSAGES 1000 MAX SIZE 1MiB; COMMIT;`, "START;")
+
+	random, source := rand.New(rand.NewPCG(1, 2)), slices.Repeat([]int{-1}, keys)
+	for range rounds {
+		var records []*kgo.Record
+		for v := range 1000 {
+			id := random.IntN(keys)
+			add := func(topic string, value []byte) {
+				records = append(records, &kgo.Record{Topic: topic, Key: fmt.Append(nil, id), Value: value})
+			}
+			if source[id] >= 0 && random.IntN(3) == 0 {
+				source[id] = -1
+				add("rows", fmt.Appendf(nil, `{"before":{"id":%d,"v":null},"after":null,"op":"d"}`, id))
+				add("rows", nil)
+				add("partners", nil)
+				continue
+			}
+			source[id] = v
+			add("rows", fmt.Appendf(nil, `{"before":null,"after":{"id":%d,"v":%d},"op":"u"}`, id, v))
+			add("partners", fmt.Appendf(nil, `{"v":%d}`, v))
+		}
+		require.NoError(t, s.writer.ProduceSync(t.Context(), records...).FirstErr())
+		s.execute("STOP;", "START;")
+		var asked []byte
+		var want, got []string
+		for id, v := range source {
+			asked, want = fmt.Appendf(asked, "{\"id\":%d}\n", id), append(want, fmt.Sprintf(`{"id":%d,"a":%d,"b":%[2]d}`, id, v))
+		}
+		_, err := (&localcluster.Sender{Nodes: s.Nodes}).Post(t.Context(), "/asked", asked)
+		require.NoError(t, err)
+		s.until(func() error {
+			got = append(got, strings.Fields(string(bytes.Join(in.take("/"), []byte("\n"))))...)
+			return atLeast("both", len(got), keys)
+		})
+		require.ElementsMatch(t, want, got)
+	}
+}
