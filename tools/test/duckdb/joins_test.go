@@ -249,10 +249,10 @@ func TestTopicsOfChangesKeepTablesEqualToTheirSource(t *testing.T) {
 	t.Cleanup(sink.Close)
 	s := startServers(t, table{}, 1, 1)
 	s.execute("CREATE DOMAIN d;", "BEGIN;"+s.client+`
-		CREATE INGESTOR envelopes FROM KAFKA log TOPIC rows OFFSET BY DOMAIN
+		CREATE INGESTOR changes FROM KAFKA log TOPIC rows OFFSET BY DOMAIN
 		  DECODE JSON (op STRING, former I64 OPTIONAL PATH '$.before.id', id I64 OPTIONAL PATH '$.after.id', v I64 OPTIONAL PATH '$.after.v')
 		  INTO envelopes INHERIT v SET id = coalesce(message.id, message.former), gone = message.op = 'd';
-		CREATE INGESTOR compacted FROM KAFKA log TOPIC partners OFFSET BY DOMAIN ON TOMBSTONE KEEP DECODE JSON (v I64 OPTIONAL)
+		CREATE INGESTOR values_in FROM KAFKA log TOPIC partners OFFSET BY DOMAIN ON TOMBSTONE KEEP DECODE JSON (v I64 OPTIONAL)
 		  INTO compacted INHERIT v SET id = metadata.key AS I64, gone = metadata.tombstone;
 		CREATE INGESTOR asked FROM ENDPOINT '/asked' DECODE JSON (id I64) INTO asked;
 		CREATE JOIN one FROM asked WITH envelopes ON id = right.id MATCH LATEST DELETE WHEN gone ON MISSING NULL INTO one INHERIT id SET a = right.v;

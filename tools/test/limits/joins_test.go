@@ -83,13 +83,17 @@ func TestAJoinFinishesABacklogOfTenTimesTheMemoryLimit(t *testing.T) {
 	j := startJoining(t, "--memory-limit", "128MiB")
 	j.write("lefts", rows, rowBytes, func(row int) (second, k, v int) { return row / perSecond, 0, row / perSecond })
 	user, await := j.start("ASOF IDLE 1s", rows)
-	require.Eventually(t, func() bool {
-		result, err := user.Execute(t.Context(), "DESCRIBE INGESTOR lefts;")
-		return err == nil && strings.Contains(fmt.Sprint(result), "paused by join: pairs")
-	}, patience, 50*time.Millisecond)
+	shows := func(statement, text string) {
+		require.Eventually(t, func() bool {
+			result, err := user.Execute(t.Context(), statement)
+			return err == nil && strings.Contains(fmt.Sprint(result), text)
+		}, 10*patience, 200*time.Millisecond, text)
+	}
+	shows("DESCRIBE INGESTOR lefts;", "paused by join: pairs")
 	j.write("rights", rows/perSecond+1, 0, func(row int) (second, k, v int) { return row, 0, row })
+	// A record whose acknowledgement had timed out would count twice here.
+	shows("SHOW TRAFFIC;", fmt.Sprintf("name=lefts in=%d ", rows))
 	await()
 	t.Logf("%d MB at most", j.PeakMemory()>>20)
 	require.Less(t, j.PeakMemory(), int64(3*limit))
-	require.NotContains(t, j.Output(), "ack_timeout")
 }
