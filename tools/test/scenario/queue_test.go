@@ -133,7 +133,8 @@ func (p plant) passesAndSurvives(b queue, topic string) {
 	p.expect(b, alarms(0, 1100))
 	p.shows("EMITTER alarms", ` +messages_total sent \S+ \S+ total=1100 `)
 
-	b.Stop() // The client of NATS has its own words for a refused connection.
+	before := len(p.written()) // On a slow machine, the broker may have been too late with an answer.
+	b.Stop()                   // The client of NATS has its own words for a refused connection.
 	p.shows("INGESTOR sensors", "ready: false$", "transient error: source of ingestor 'sensors' is not available: .*(refused|no servers available)", "reconnect backoff: [0-9]")
 	_, metrics, err := fetch(t.Context(), "http://"+p.observability+"/metrics")
 	require.NoError(t, err)
@@ -142,7 +143,7 @@ func (p plant) passesAndSurvives(b queue, topic string) {
 	p.connected()
 	require.NoError(t, b.Send(topic, alarms(1100, 1)...))
 	p.until(func() (any, bool) { got := b.Recorded(); return len(got), slices.Contains(got, alarms(1100, 1)[0]) })
-	require.Less(t, strings.Count(p.written(), "is not available"), 3, "an outage is logged when it begins")
+	require.Less(t, strings.Count(p.written()[before:], "is not available"), 3, "an outage is logged when it begins")
 }
 
 // reshapes runs the graph of a page with programs in its codec.
