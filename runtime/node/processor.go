@@ -77,6 +77,16 @@ func (b *processorBuilder) DerivedRoutes(schemas program.Schemas) *revision.Sche
 	return b.derivedRoutesOf(func(*revision.Route) program.Schemas { return schemas })
 }
 
+// RoutesRead implements operator.Builder.
+func (b *processorBuilder) RoutesRead(source revision.ColumnSource, column uint32) bool {
+	for out := range b.task.buffered() {
+		if b.err != nil || out.construct != nil && out.construct.ReadsColumn(source, column) { // a side route has none
+			return true
+		}
+	}
+	return false
+}
+
 // derivedRoutesOf is DerivedRoutes for a transform that makes other rows for each route.
 func (b *processorBuilder) derivedRoutesOf(schemas func(*revision.Route) program.Schemas) *revision.Schema {
 	inputReadsKey := b.readsKey

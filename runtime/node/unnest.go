@@ -42,15 +42,8 @@ func (b *processorBuilder) unnester(lists []uint32) operator.Transform {
 	}
 	b.routes(schemas, b.env.Clock)
 	u := &unnester{junction: junction{task: b.task}, lists: lists}
-	if b.err != nil {
-		return u
-	}
 	for column := range uint32(len(b.input.Fields)) {
-		read := slices.Contains(lists, column)
-		for out := range b.task.buffered() {
-			read = read || out.construct.ReadsInput(column)
-		}
-		if !read {
+		if !slices.Contains(lists, column) && !b.RoutesRead(revision.ColumnSourceInput, column) {
 			u.unread = append(u.unread, column)
 		}
 	}

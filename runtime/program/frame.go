@@ -178,9 +178,18 @@ func (p *Values) Reads(source revision.ColumnSource) bool { return p.program.rea
 // Reads reports whether the construction needs the columns of a source.
 func (p *Construction) Reads(source revision.ColumnSource) bool { return p.program.reads(source) }
 
-// ReadsInput reports whether the construction needs a column of the input.
-func (p *Construction) ReadsInput(index uint32) bool {
-	return slices.ContainsFunc(p.program.columns, func(c column) bool { return c.source == revision.ColumnSourceInput && c.index == index })
+func (p *program) readsColumn(source revision.ColumnSource, index uint32) bool {
+	return slices.ContainsFunc(p.columns, func(c column) bool { return c.source == source && c.index == index })
+}
+
+// ReadsColumn reports whether the predicate needs one column of a source.
+func (p *Filter) ReadsColumn(source revision.ColumnSource, index uint32) bool {
+	return p.program.readsColumn(source, index)
+}
+
+// ReadsColumn reports whether the construction needs one column of a source.
+func (p *Construction) ReadsColumn(source revision.ColumnSource, index uint32) bool {
+	return p.program.readsColumn(source, index)
 }
 
 // ReadsClock reports whether the predicate calls now().

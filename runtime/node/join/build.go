@@ -32,6 +32,13 @@ func New(host operator.Host, b operator.Builder, plan *revision.Join, leftInputs
 		j.missingTo = b.SideRoute(*plan.MissingRelay)
 	}
 	j.keySchema = b.DerivedRoutes(routed)
+	for side, source := range [2]revision.ColumnSource{revision.ColumnSourceInput, revision.ColumnSourceRight} {
+		j.unread[side] = make([]bool, len([2]*revision.Schema{schemas.Input, schemas.Right}[side].Fields))
+		for column := range uint32(len(j.unread[side])) {
+			read := side == left && j.missingTo != nil || j.where != nil && j.where.ReadsColumn(source, column)
+			j.unread[side][column] = !read && !b.RoutesRead(source, column)
+		}
+	}
 	j.gauges.open(host.Env(), host.Identity())
 	j.planWish()
 	return j

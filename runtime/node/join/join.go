@@ -2,6 +2,7 @@ package join
 
 import (
 	"context"
+	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -10,6 +11,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
+	"nervix/runtime/columnar"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/node/table"
 	"nervix/runtime/program"
@@ -52,6 +54,8 @@ type join struct {
 type programs struct {
 	keys          [2]*program.Values
 	where, delete *program.Filter
+	// unread marks the columns of each side that no result needs. They are stored all the same, because the routes may change.
+	unread [2][]bool
 	// keySchema is the branch schema when some route reads the key; nil otherwise.
 	keySchema *revision.Schema
 }
@@ -151,7 +155,7 @@ func (j *join) store(ctx context.Context, r *operator.Rows, key []arrow.Array, d
 		horizon = max(horizon, j.released+1)
 	}
 	var failed []program.RowError
-	for i, id := range rows.Add(table.Arrivals{Columns: r.Frame.Input, Branches: r.Keys, Selection: r.Frame.Selection, Key: key}) {
+	for i, id := range rows.Add(table.Arrivals{Columns: j.kept(r), Branches: r.Keys, Selection: r.Frame.Selection, Key: key}) {
 		row, at := rows.At(id), batch.RowAt(r.Frame.Selection, i)
 		if r.Low[at] <= r.Frame.Now {
 			j.latest[j.side] = max(j.latest[j.side], r.Low[at])
@@ -184,6 +188,20 @@ func (j *join) store(ctx context.Context, r *operator.Rows, key []arrow.Array, d
 	}
 	j.wish.Rows[j.side] += uint64(r.Count())
 	j.failArrivals(ctx, r, &program.Result{Errors: failed})
+}
+
+// kept returns the columns to store. A replay never changes its routes, and leaves out the texts that they do not read.
+func (j *join) kept(r *operator.Rows) []arrow.Array {
+	if !j.host.Env().Replayed {
+		return r.Frame.Input
+	}
+	columns := slices.Clone(r.Frame.Input)
+	for i, unread := range j.unread[j.side] {
+		if unread && columns[i].DataType().ID() == arrow.STRING {
+			columns[i] = columnar.Strings(r.Frame.Rows, nil, make([]int32, r.Frame.Rows+1), nil)
+		}
+	}
+	return columns
 }
 
 func rowError(row int32, cause failure.Failure) program.RowError {

@@ -74,7 +74,7 @@ func (j *join) rowsOf(side int, ids [2][]table.ID) *operator.Rows {
 	r.Frame.Rows, r.Frame.Now = count, j.results.now
 	for each, list := range ids {
 		if list != nil {
-			*columnsOf(&r.Frame, each) = j.rows[each].Take(list)
+			*columnsOf(&r.Frame, each) = j.rows[each].TakeRead(list, j.unread[each])
 		}
 	}
 	j.addBranch(r)

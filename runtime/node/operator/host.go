@@ -68,6 +68,8 @@ type Builder interface {
 	// DerivedRoutes adds the routes of the plan, which run over rows that the transform makes. It returns the branch schema
 	// if they read the key, and nil otherwise.
 	DerivedRoutes(schemas program.Schemas) *revision.Schema
+	// RoutesRead reports whether a route that was added, or its error route, needs a column.
+	RoutesRead(source revision.ColumnSource, column uint32) bool
 	// SideRoute adds a way into a relay for rows that are finished.
 	SideRoute(relay uint32) Route
 }

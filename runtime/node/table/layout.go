@@ -126,11 +126,11 @@ func (l *Layout) pack(c *chunk, sources []*source, keyRows, rows []int32) {
 }
 
 // unpack returns the columns of all fields. It uses the places up.
-func (l *Layout) unpack(c *chunk) []arrow.Array {
+func (l *Layout) unpack(c *chunk, unread []bool) []arrow.Array {
 	columns := make([]arrow.Array, len(l.forms))
 	for i, f := range l.forms {
 		if f != nil {
-			columns[i] = f.unpack(c.packed, c.places)
+			columns[i] = f.unpack(c.packed, c.places, unread != nil && i >= l.keys && unread[i-l.keys])
 		} else {
 			columns[i] = columns[l.shared[i-l.keys]]
 		}

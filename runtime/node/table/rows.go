@@ -206,9 +206,14 @@ func (r *Rows) Remove(id ID) {
 }
 
 // Take gathers the columns of rows. All values of the row 0 are null.
-func (r *Rows) Take(ids []ID) []arrow.Array { return r.take(ids)[r.layout.keys:] }
+func (r *Rows) Take(ids []ID) []arrow.Array { return r.TakeRead(ids, nil) }
 
-func (r *Rows) take(ids []ID) []arrow.Array {
+// TakeRead is Take for a caller that does not read some columns. It may find nulls in those.
+func (r *Rows) TakeRead(ids []ID, unread []bool) []arrow.Array {
+	return r.take(ids, unread...)[r.layout.keys:]
+}
+
+func (r *Rows) take(ids []ID, unread ...bool) []arrow.Array {
 	defer r.scratch.reset()
 	for _, id := range ids {
 		if id == 0 {
@@ -217,7 +222,7 @@ func (r *Rows) take(ids []ID) []arrow.Array {
 			r.scratch.add(r.packed(r.At(id)))
 		}
 	}
-	return r.layout.unpack(&r.scratch)
+	return r.layout.unpack(&r.scratch, unread)
 }
 
 // inChunks passes all rows to a function, some at a time.

@@ -128,7 +128,7 @@ func (c *capture) addTo(changes *nodestate.Changes, r *Rows) {
 		for _, cells := range c.head {
 			columns = append(columns, columnar.Fixed(arrow.PrimitiveTypes.Int64, len(cells), nil, arrow.GetBytes(cells)))
 		}
-		columns = append(columns, layout.unpack(&c.chunk)...)
+		columns = append(columns, layout.unpack(&c.chunk, nil)...)
 		*c = capture{}
 		return nodestate.Named{Name: name, Table: nodestate.Table{Schema: layout.savedSchema(), Columns: columns}}, nil
 	})

@@ -15,8 +15,8 @@ import (
 // absent is the place of a row whose values are all null.
 const absent = -1
 
-// unpack reads a value at each place, which it moves on.
-func (f *form) unpack(packed []byte, places []int) arrow.Array {
+// unpack reads a value at each place, which it moves on. Texts that stay unread become nulls.
+func (f *form) unpack(packed []byte, places []int, unread bool) arrow.Array {
 	validity := f.validity(packed, places)
 	has := func(i int) bool { return validity == nil || bitutil.BitIsSet(validity, i) }
 	if f.width == 8 {
@@ -27,6 +27,15 @@ func (f *form) unpack(packed []byte, places []int) arrow.Array {
 			}
 		}
 		return columnar.Fixed(f.dataType, len(places), validity, arrow.GetBytes(words))
+	}
+	if f.kind == arrow.STRING && unread {
+		for i, at := range places {
+			if has(i) {
+				length, read := binary.Uvarint(packed[at:])
+				places[i] = at + read + int(length)
+			}
+		}
+		return columnar.Nulls(f.dataType, len(places))
 	}
 	if f.kind == arrow.STRING {
 		offsets := make([]int32, len(places)+1)
