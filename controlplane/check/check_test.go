@@ -105,7 +105,7 @@ func TestWarningsOfJoinsAndTables(t *testing.T) {
 	}
 	topic := func(reset, tombstones string) string {
 		return "CREATE CLIENT c TYPE KAFKA CONFIG {'bootstrap.servers' = 'h:1', 'auto.offset.reset' = '" + reset + "'};" +
-			"CREATE INGESTOR t FROM KAFKA c TOPIC t OFFSET BY DOMAIN " + tombstones + fields + "INTO t;"
+			"CREATE INGESTOR t FROM KAFKA c TOPIC t OFFSET BY DOMAIN " + tombstones + fields + "TIMESTAMP AT at INTO t;"
 	}
 	changes := func(snapshot, set string) string {
 		return "CREATE CLIENT c TYPE POSTGRES CONFIG {'addr' = 'postgres://u@h/d'};" +
@@ -124,6 +124,10 @@ func TestWarningsOfJoinsAndTables(t *testing.T) {
 		post("m", "TIMESTAMP AT at INTO m MATERIALIZED") + reads: `"m" racing_state`,
 		post("m", "INTO m MATERIALIZED") + reads:                 "valid",
 		post("m", "TIMESTAMP AT at INTO m MATERIALIZED") + "CREATE JUNCTION sums FROM l USING MATERIALIZED STATE m REQUIRED SKIP TO m INHERIT ALL;": "valid",
+
+		post("s", "INTO s") + join("s", "ASOF"):               "undated_side: the rows of ingestor 's'",
+		post("s", "INTO s") + join("s", "WITHIN 1m AFTER"):    "undated_side",
+		post("s", "TIMESTAMP NOW INTO s") + join("s", "ASOF"): "valid",
 
 		topic("earliest", keep) + join("t", "ASOF"):                    "valid",
 		topic("latest", keep) + join("t", "ASOF"):                      "ingestor 't' skips the records that its topic already holds",

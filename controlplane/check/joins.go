@@ -22,6 +22,7 @@ func joinWarnings(graph *registry.Graph, m model.Model) []error {
 			warnings = append(warnings, t.judge(m.Inputs)...)
 		}
 	case *model.Join:
+		warnings = append(warnings, undatedSources(graph, m)...)
 		inputs := registry.TableInputs(m)
 		if inputs == nil {
 			break
@@ -64,6 +65,27 @@ func dated(graph *registry.Graph, steps []model.Key) (all bool) {
 		}
 	}
 	return all
+}
+
+// undatedSources finds the ingestors that declare no time, although the other side of a join by time does.
+func undatedSources(graph *registry.Graph, m *model.Join) (warnings []error) {
+	if _, latest := m.Match.(*model.MatchLatest); latest {
+		return nil
+	}
+	sides := [2][]model.Key{graph.Upstream(registry.Relays(m.Left.Inputs)...), graph.Upstream(registry.Relays(m.Right.Inputs)...)}
+	for side, place := range []string{"left", "right"} {
+		// The table of an earlier join gives no result its time.
+		if !dated(graph, sides[1-side]) || slices.ContainsFunc(sides[side], func(step model.Key) bool { return dated(graph, []model.Key{step}) }) {
+			continue
+		}
+		for _, step := range sides[side] {
+			found, _ := graph.Find(step)
+			if ingestor, is := found.(*model.Ingestor); is && ingestor.Timestamp == nil {
+				warnings = append(warnings, &failure.UndatedSide{Ingestor: step.Name, Place: failure.AtPath(place)})
+			}
+		}
+	}
+	return warnings
 }
 
 // table follows the rows of a table back to their sources. Fields are followed by their names alone.
@@ -202,7 +224,7 @@ func committedTable(graph *registry.Graph, m *model.Join) (warnings []error) {
 
 func seesBacklog(source model.Source) bool {
 	switch source.(type) {
-	case *model.KafkaSource, *model.JetStreamSource, *model.RedisStreamSource:
+	case *model.KafkaSource, *model.JetStreamSource, *model.RedisStreamSource, *model.PostgresSource:
 		return true
 	}
 	return false

@@ -1069,6 +1069,74 @@ func (f *RacingState) Locate(place Place) {
 	f.Place = place
 }
 
+// UndatedSide reports: a warning: only one side of MATCH ASOF or WITHIN declares its time.
+//
+// Code undated_side, class Validation.
+type UndatedSide struct {
+	Ingestor string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *UndatedSide) Message() string {
+	return "the rows of ingestor '" + f.Ingestor + "' have the time of their arrival, but the join compares it with the timestamps of its other side"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UndatedSide) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives undated_side.
+func (f *UndatedSide) Code() Code {
+	return CodeUndatedSide
+}
+
+// Class gives Validation.
+func (f *UndatedSide) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *UndatedSide) Hint() string {
+	return "give the ingestor TIMESTAMP AT, or TIMESTAMP NOW if that is intended"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UndatedSide) Fields() []Field {
+	return []Field{
+		{"Ingestor", f.Ingestor},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UndatedSide) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UndatedSide) Is(target error) bool {
+	return target == CodeUndatedSide || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UndatedSide) WithCause(cause error) *UndatedSide {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *UndatedSide) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *UndatedSide) Locate(place Place) {
+	f.Place = place
+}
+
 // IncompleteTable reports: a warning: the right side of MATCH LATEST or ASOF, or the input of
 // LATEST BY, does not get every change in time.
 //

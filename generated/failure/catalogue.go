@@ -190,6 +190,7 @@ const (
 	CodeChangingResults        Code = "changing_results"
 	CodeFixedMonth             Code = "fixed_month"
 	CodeRacingState            Code = "racing_state"
+	CodeUndatedSide            Code = "undated_side"
 	CodeIncompleteTable        Code = "incomplete_table"
 	CodeUnpausedSource         Code = "unpaused_source"
 	CodeNarrowSource           Code = "narrow_source"
@@ -2443,6 +2444,18 @@ func All() []Description {
 			Name:    "RacingState",
 			New: func() Failure {
 				return &RacingState{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeUndatedSide,
+			Hint:    "give the ingestor TIMESTAMP AT, or TIMESTAMP NOW if that is intended",
+			Meaning: "A warning: only one side of MATCH ASOF or WITHIN declares its time.",
+			Message: "the rows of ingestor '{Ingestor}' have the time of their arrival, but the join compares it with the timestamps of its other side",
+			Name:    "UndatedSide",
+			New: func() Failure {
+				return &UndatedSide{}
 			},
 		},
 		{

@@ -31,7 +31,7 @@ type Task struct {
 	identity, unit revision.Identity
 	part           partition.Part
 	work           operator.Operation
-	notices        *connector.Notices // nil without a source, a sink or EMIT EACH
+	notices        *connector.Notices // nil for a step that has none to give
 	// source, timed and stateful are the other roles of the operation; nil where it has none.
 	source   operator.Source
 	timed    operator.Timed

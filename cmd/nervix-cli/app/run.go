@@ -29,8 +29,8 @@ const aboutReplay = `Run runs a graph on files, in this process. It connects to 
 
 Records are replayed by their timestamps, and the clock jumps from one record to the next,
 so an hour of data does not take an hour. At the end of the input, all time windows close.
-Several inputs are merged in timestamp order. A server does not merge its sources, so a join
-can give other results there.
+Several inputs are merged in timestamp order. A server does not merge its sources, so a
+correlator or materialized state can give other results there.
 
 Without a graph, --where and --set describe one junction. --window makes it a window
 processor, and --by or an aggregate alone gives the totals of the whole input. The schema is

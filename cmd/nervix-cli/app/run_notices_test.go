@@ -1,6 +1,7 @@
 package app
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -217,4 +218,25 @@ func TestValuesThatDropOutOfAResultAreTold(t *testing.T) {
 		"a path into a list":   {"a.json", `{"r":{"v":1}} / {"r":[{"v":2}]}`, path, 0, `{"s":1}`, []string{"'r.v' is null"}},
 		"a path into nothing":  {"a.json", `{"r":{"v":1}} / {"r":null} / {"r":{}} / {}`, path, 0, `{"s":1}`, nil},
 	})
+}
+
+func TestAJoinTellsOfLateAndDroppedRows(t *testing.T) {
+	const rows = 20_000
+	var sorted, unsorted strings.Builder
+	for i := range rows {
+		fmt.Fprintf(&sorted, `{"at":%d,"k":%d}`+"\n", 1e9+i, i%2)
+		fmt.Fprintf(&unsorted, `{"at":%d,"k":0,"pad":"%0400d"}`+"\n", 1e9+i%(rows/2), 0)
+	}
+	side := func(name string) string {
+		return "CREATE INGESTOR " + name + " FROM ENDPOINT '/" + name + "' DECODE JSON (at DATETIME AS EPOCH_S, k I64) TIMESTAMP AT at INTO " + name + ";"
+	}
+	d := newDesk(t, map[string]string{
+		"sorted.jsonl": sorted.String(), "unsorted.jsonl": unsorted.String(),
+		"j.nspl": "CREATE DOMAIN d;" + side("l") + side("r") + "CREATE JOIN j FROM l WITH r ON k = right.k MATCH ASOF ON MISSING DROP INTO pairs;",
+	})
+	_, errs := d.ends(0, "", "run", "j.nspl", "--in", "l=sorted.jsonl", "--in", "r=sorted.jsonl")
+	require.Empty(t, errs)
+	_, errs = d.ends(0, "", "run", "j.nspl", "--in", "l=sorted.jsonl", "--in", "r=unsorted.jsonl")
+	require.Equal(t, 1, strings.Count(errs, "rows have come late"), errs)
+	require.Contains(t, errs, "join 'j' has dropped 10000 row(s) without a partner")
 }

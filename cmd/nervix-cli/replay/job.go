@@ -283,6 +283,9 @@ func (r *running) conclude(left []offline.Leftover, feeds []offline.Feed) {
 			}
 			r.Remark(fmt.Sprintf("%s still holds %d row(s) %s", report.Name(node.Node), node.Retained, why))
 		}
+		if node.Missing > 0 && dropsMissing(r.plan.Revision, node.Node) {
+			r.Remark(fmt.Sprintf("%s has dropped %d row(s) without a partner", report.Name(node.Node), node.Missing))
+		}
 		if node.Waiting > 0 {
 			r.Remark(fmt.Sprintf("%s still holds %d row(s) that wait for materialized state", report.Name(node.Node), node.Waiting))
 		}
@@ -290,6 +293,20 @@ func (r *running) conclude(left []offline.Leftover, feeds []offline.Feed) {
 	if !slices.ContainsFunc(feeds, func(feed offline.Feed) bool { return feed.Time != nil }) && measuresTime(r.plan.Revision) {
 		r.Remark("all records arrived at the same instant, because no field tells their time; --time FIELD names one")
 	}
+}
+
+func dropsMissing(graph *revision.ExecutionRevision, step revision.Identity) bool {
+	for i := range graph.Nodes {
+		if plan, is := graph.Nodes[i].Plan.(*revision.Processor); is && graph.Nodes[i].Identity == step {
+			switch join := plan.Operation.(type) {
+			case *revision.Join:
+				return !join.KeepsMissing && join.MissingRelay == nil
+			case *revision.Lookup:
+				return !join.KeepsMissing && join.MissingRelay == nil
+			}
+		}
+	}
+	return false
 }
 
 // measuresTime reports whether a graph has a node whose results depend on the time between records.

@@ -74,11 +74,13 @@ type tap struct {
 	take  func(*batch.Batch) error
 }
 
-// Leftover counts the rows that a step still holds at the end of a replay.
+// Leftover counts the rows that a step has not passed on as usual by the end of a replay.
 type Leftover struct {
 	Node revision.Identity
 	// Retained rows lie in windows that are not full. Waiting ones never got their materialized state.
 	Retained, Waiting int
+	// Missing rows have found no partner in a join.
+	Missing int64
 }
 
 // NewReplay builds a running revision. It uses no client: sources deliver what Play reads, and sinks what Emitters take.
@@ -166,8 +168,9 @@ func (r *Replay) Finish(ctx context.Context) ([]Leftover, error) {
 	var left []Leftover
 	for _, task := range r.tasks {
 		task.ReportEvicted()
-		if retained, waiting := task.Left(); retained+waiting > 0 {
-			left = append(left, Leftover{task.Identity(), retained, waiting})
+		join, _ := task.Standing()
+		if retained, waiting := task.Left(); retained+waiting > 0 || join.Missing > 0 {
+			left = append(left, Leftover{task.Identity(), retained, waiting, join.Missing})
 		}
 	}
 	return left, r.err

@@ -2,11 +2,14 @@ package join
 
 import (
 	"sync"
+	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
+	"nervix/runtime/connector"
 	"nervix/runtime/node/operator"
 )
 
@@ -21,6 +24,10 @@ type gauges struct {
 	// limit is that of the buffer in an environment.
 	limit int64
 	in    *operator.Environment
+
+	// notices warn of late rows until the time calm.
+	notices *connector.Notices
+	calm    int64
 
 	mu       sync.Mutex
 	standing operator.JoinStanding
@@ -83,10 +90,26 @@ func (j *join) show() {
 	default:
 		s.WaitsFor = j.slowest[right]
 	}
+	j.warnOfLateRows()
 	g.add(env.Metrics, s)
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.standing = s
+}
+
+const lateSubject, lateWarning = "late rows", "rows have come late, so some results lack their partner or have an older one; " +
+	"sort each side by time, or declare a larger LATENESS, or a larger IDLE if the right side pauses"
+
+// warnOfLateRows tells of them, because most fail no row. The warning stands for an hour, and a replay gives it once.
+func (j *join) warnOfLateRows() {
+	g := &j.gauges
+	if j.late > g.added.Late {
+		g.notices.Warn(lateSubject, lateWarning)
+		g.calm = clock.Add(j.results.now, j.host.DomainTime(time.Hour))
+	} else if j.results.now > g.calm && !j.host.Env().Replayed {
+		g.notices.Warn(lateSubject, "")
+		g.calm = end
+	}
 }
 
 func (j *join) Standing() operator.JoinStanding {

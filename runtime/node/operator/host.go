@@ -11,6 +11,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
+	"nervix/runtime/connector"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 )
@@ -70,6 +71,8 @@ type Builder interface {
 	DerivedRoutes(schemas program.Schemas) *revision.Schema
 	// RoutesRead reports whether a route that was added, or its error route, needs a column.
 	RoutesRead(source revision.ColumnSource, column uint32) bool
+	// Notices returns what logs the warnings of the step, and keeps them for DESCRIBE.
+	Notices() *connector.Notices
 	// SideRoute adds a way into a relay for rows that are finished.
 	SideRoute(relay uint32) Route
 }
