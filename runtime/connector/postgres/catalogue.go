@@ -55,7 +55,8 @@ func (c *catalogue) scan(ctx context.Context, of *definition, text string, param
 	return c.use(ctx, func(ctx context.Context, conn *pgconn.PgConn) error {
 		var batch pgconn.Batch
 		// Outside the path, the key of an extension's type would be compared as a text, against the order of its index.
-		batch.ExecParams("SELECT set_config('search_path', $1, true)", texts([]string{of.path}), nil, nil, nil)
+		// And for a table without statistics, the planner would sort all remaining rows for each chunk.
+		batch.ExecParams("SELECT set_config('search_path', $1, true), set_config('enable_sort', 'off', true)", texts([]string{of.path}), nil, nil, nil)
 		batch.ExecParams(text, parameters, nil, nil, nil)
 		results := conn.ExecBatch(ctx, &batch)
 		for statement := 0; results.NextResult(); statement++ {

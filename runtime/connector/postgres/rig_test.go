@@ -131,7 +131,7 @@ func (r *rig) start() {
 	ctx, cancel := context.WithCancel(context.Background())
 	r.cancel, r.ended = cancel, make(chan struct{})
 	r.dead.Store(false)
-	r.Unready(nil, 0)
+	r.Unready(errors.New("no report has come"), 0)
 	go func() {
 		defer close(r.ended)
 		_ = s.Run(ctx, r)

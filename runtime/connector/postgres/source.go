@@ -31,7 +31,7 @@ type source struct {
 
 	admission connector.Admission
 	ledger    *ledger // nil until it is loaded
-	// impaired tells that a failure was reported last, and gap is the last interruption that was told.
+	// impaired tells that the ingestor has yet to hear that the source delivers, and gap is the last interruption that was told.
 	impaired bool
 	gap      string
 }
@@ -62,6 +62,7 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	return &source{
 		Status: connector.NewStatus(config.Ingestor), config: config, plan: plan, queries: queries, replication: replication,
 		timeout: cmp.Or(options.Timeout, table.DefaultTimeout), fields: fieldsOf(config.Codec), chunkRows: 8192, interval: time.Second,
+		impaired: true,
 	}, nil
 }
 

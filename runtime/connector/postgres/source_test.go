@@ -28,6 +28,7 @@ func TestCaptureReadsRows(t *testing.T) {
 		"types are the same from both":                (*rig).types,
 		"keys are compared by the server":             (*rig).keys,
 		"partitions, column lists and row filters":    (*rig).publications,
+		"a snapshot reads each row once":              (*rig).linear,
 		"a table without a key":                       (*rig).keyless,
 		"a table that does not fit stops the source":  (*rig).unfit,
 		"columns change under load":                   (*rig).altered,
@@ -45,6 +46,7 @@ func (r *rig) operations() {
 	r.sql("BEGIN; INSERT INTO % VALUES (9); ROLLBACK; TRUNCATE %; INSERT INTO % VALUES (5)")
 	r.expect(`snapshot {"id":1,"v":0,"big":null}`, `insert {"id":2,"v":2,"big":"é\"\n"}`, `update {"id":1,"v":3,"big":null}`,
 		`delete {"id":1}`, `insert {"id":4,"v":3,"big":null}`, `delete {"id":2}`, `insert {"id":5,"v":null,"big":null}`)
+	require.Empty(r.t, r.problem())
 	first := r.changes(false)[0].Offset
 	for i, c := range r.changes(false) {
 		require.Equal(r.t, []any{r.name, first + int64(i), c.does() == "delete", i == 0}, []any{c.Topic, c.Offset, c.Tombstone, c.Unordered})
@@ -153,6 +155,21 @@ func (r *rig) publications() {
 	r.sql("ALTER PUBLICATION % SET TABLE ONLY %, %p (id, v) WHERE (id = 2)")
 	r.await("the new snapshot", func() bool { return len(r.changes(false)) == 7 })
 	require.Equal(r.t, `snapshot {"id":2,"v":0}`, r.changes(false)[6].String())
+}
+
+// linear has a table without statistics.
+func (r *rig) linear() {
+	r.sql("ALTER TABLE % SET (autovacuum_enabled = off)")
+	r.fill(3000)
+	r.chunkRows = 300
+	r.stream()
+	r.stop()
+	read := 0
+	r.await("the statistics of the session", func() bool {
+		read = int(number([]byte(r.sql("SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_user_tables WHERE relname = '%'")[0])))
+		return read >= 3000 && len(r.sql("SELECT 1 FROM pg_stat_activity WHERE application_name = 'nervix d.i'")) == 0
+	})
+	require.Less(r.t, read, 4000)
 }
 
 func (r *rig) keyless() {
