@@ -302,7 +302,7 @@ func (s *session) land(all bool) (cause error) {
 	for i := range done {
 		s.bytes -= len(s.records[i].payload)
 	}
-	if 2*done >= len(s.records) {
+	if 16*done >= len(s.records) { // moving the rest keeps the memory, but must not take long for each record
 		s.records = slices.Delete(s.records, 0, done)
 	} else {
 		clear(s.records[:done])
