@@ -30,8 +30,9 @@ type session struct {
 	decoder
 	catalogue *catalogue
 	stream    *stream
-	backend   uint32 // the process behind the stream
-	deletes   bool   // the publication has them
+	backend   uint32    // the process behind the stream
+	slotSeen  time.Time // when that last had the slot
+	deletes   bool      // the publication has them
 	snapshot  snapshot
 	toast     pace
 	// doubted keeps the failure of the last session standing for a while. worked tells that it has been taken back.

@@ -221,13 +221,20 @@ func (s *session) readSlot(ctx context.Context) (slot, error) {
 	return found, nil
 }
 
-// inspect fails unless the stream still has the slot to itself.
+// inspect fails unless the stream still has the slot to itself. One that has let go of it gets time to read the server's reason.
 func (s *session) inspect(ctx context.Context) error {
 	found, err := s.readSlot(ctx)
-	if err == nil && (found.holder != s.backend || found.confirmed > s.ledger.confirmed.Load()) {
+	if err != nil {
+		return err
+	}
+	if found.holder == s.backend || s.slotSeen.IsZero() {
+		s.slotSeen = time.Now()
+	}
+	taken := found.holder != 0 && found.holder != s.backend || found.confirmed > s.ledger.confirmed.Load()
+	if taken || time.Since(s.slotSeen) > s.timeout {
 		return errors.New("the stream has lost its slot")
 	}
-	return err
+	return nil
 }
 
 // locate brings the ledger and the slot together, or fails if changes would be skipped.
