@@ -43,7 +43,7 @@ FROM pg_publication p, pg_get_publication_tables(p.pubname::text) t WHERE p.pubn
 
 // list follows the publication, and returns its tables. One that is new gets a snapshot.
 func (s *session) list(ctx context.Context) (tables []checkpoint.CapturedTable, _ error) {
-	s.snapshot.listed = time.Now()
+	defer func() { s.snapshot.listed = time.Now() }() // newer servers wait for the lock of a table here
 	if err := s.readPublication(ctx); err != nil {
 		return nil, err
 	}
