@@ -45,7 +45,7 @@ type result struct {
 
 // measure makes all runs of a row, peer and product in turn.
 func (b *bench) measure(r *row, withPeer bool) {
-	if (r.out == byPostgres || r.asks) && postgresPrograms() == "" {
+	if r.needsPostgres() && postgresPrograms() == "" {
 		fmt.Fprintf(os.Stderr, "%-10s is left out: PostgreSQL is not installed\n", r.name)
 		return
 	}
@@ -65,6 +65,9 @@ func (b *bench) measure(r *row, withPeer bool) {
 	for range b.runs {
 		if withPeer && r.peer != "" {
 			b.once(r, d, b.benthos(r))
+		}
+		if withPeer && r.beside == recvlogical {
+			b.receiveWAL(r, d)
 		}
 		b.once(r, d, b.nervix(r, "nervix", b.bin))
 	}
@@ -110,14 +113,16 @@ func (b *bench) set(r *row, d *dataset) *setting {
 
 // openBroker starts the broker of a row; Kafka and RabbitMQ get their records before the run.
 func (b *bench) openBroker(r *row, d *dataset, s *setting) {
-	if r.out == byPostgres || r.asks {
-		s.broker = b.startPostgres()
+	if r.needsPostgres() {
+		s.broker = b.startPostgres(r.in == byPostgres)
 	}
 	if r.asks {
-		fillTable(s.broker, d)
+		fillTable(s.broker, d, "UNLOGGED", "", d.facts.records)
 	}
 	program := filepath.Join(b.bin, "broker")
 	switch r.in {
+	case byPostgres:
+		fillTable(s.broker, d, "", captureSetup, 1000)
 	case byNATS:
 		s.broker = b.start("broker", nil, program, "nats", natsAddress, natsMonitor)
 		awaitPort(s.broker, natsAddress)
@@ -206,7 +211,7 @@ func feed(r *row, d *dataset, s *setting, out *sink, process *child, want int64,
 		awaitMQTTSubscriber(process, s.broker, s.topicIn)
 		from = usageNow(process, s.broker)
 		go publishMQTT(d, s.topicIn, ahead)
-	case byKafka, byRabbitMQ:
+	case byKafka, byRabbitMQ, byPostgres:
 		if r.out == byParquet { // the first commit may have all results
 			return usageNow(process, s.broker)
 		}

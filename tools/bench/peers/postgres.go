@@ -34,8 +34,8 @@ func postgresPrograms() string {
 	return filepath.Dir(found[len(found)-1])
 }
 
-// startPostgres runs a new server with the default settings. Its files are removed when it has ended.
-func (b *bench) startPostgres() *child {
+// startPostgres runs a new server with the default settings, but for logical decoding. Its files are removed when it has ended.
+func (b *bench) startPostgres(logical bool) *child {
 	data, err := os.MkdirTemp(memoryFolder(), "nervix-bench-postgres-")
 	check(err)
 	attributes := &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
@@ -51,7 +51,11 @@ func (b *bench) startPostgres() *child {
 	if output, err := command("initdb", "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-locale").CombinedOutput(); err != nil {
 		fatal("initdb: %v\n%s", err, output)
 	}
-	server := b.launch("postgres", command("postgres", "-h", "127.0.0.1", "-p", postgresPort, "-k", ""), func() { _ = os.RemoveAll(data) })
+	arguments := []string{"-h", "127.0.0.1", "-p", postgresPort, "-k", ""}
+	if logical {
+		arguments = append(arguments, "--wal_level=logical")
+	}
+	server := b.launch("postgres", command("postgres", arguments...), func() { _ = os.RemoveAll(data) })
 	server.forks = true
 	return server
 }
@@ -76,20 +80,53 @@ func connectPostgres(server *child) (conn *pgx.Conn) {
 	return conn
 }
 
-// fillTable makes the table of a lookup, with a row for each record.
-func fillTable(server *child, d *dataset) {
+func (r *row) needsPostgres() bool { return r.in == byPostgres || r.out == byPostgres || r.asks }
+
+// fillTable makes a table of a kind with a row for each record, so many in a transaction. The statements of setup come first.
+func fillTable(server *child, d *dataset, kind, setup string, together int) {
 	ctx, conn := context.Background(), connectPostgres(server)
-	_, err := conn.Exec(ctx, "CREATE UNLOGGED TABLE items (id bigint PRIMARY KEY, value text, tenant text, amount float8, ts timestamptz)")
-	check(err)
-	_, err = conn.CopyFrom(ctx, pgx.Identifier{"items"}, []string{"id", "value", "tenant", "amount", "ts"}, pgx.CopyFromSlice(d.facts.records, func(i int) ([]any, error) {
-		var r item
-		err := json.Unmarshal(d.record(i), &r)
-		return []any{r.ID, r.Value, r.Tenant, r.Amount, r.TS}, err
-	}))
-	check(err)
-	_, err = conn.Exec(ctx, "VACUUM ANALYZE items")
+	for statement := range strings.SplitSeq("CREATE "+kind+" TABLE items (id bigint PRIMARY KEY, value text, tenant text, amount float8, ts timestamptz);"+setup, ";") {
+		_, err := conn.Exec(ctx, statement)
+		check(err)
+	}
+	for first := 0; first < d.facts.records; first += together {
+		_, err := conn.CopyFrom(ctx, pgx.Identifier{"items"}, []string{"id", "value", "tenant", "amount", "ts"},
+			pgx.CopyFromSlice(min(together, d.facts.records-first), func(i int) ([]any, error) {
+				var r item
+				err := json.Unmarshal(d.record(first+i), &r)
+				return []any{r.ID, r.Value, r.Tenant, r.Amount, r.TS}, err
+			}))
+		check(err)
+	}
+	_, err := conn.Exec(ctx, "VACUUM ANALYZE items")
 	check(err)
 	check(conn.Close(ctx))
+}
+
+const (
+	recvlogical  = "pg_recvlogical"
+	captureSetup = "CREATE PUBLICATION items FOR TABLE items WITH (publish = 'insert'); SELECT pg_create_logical_replication_slot('items', 'pgoutput')"
+)
+
+// receiveWAL measures PostgreSQL's own client, which writes the messages of the slot to a file as they are.
+func (b *bench) receiveWAL(r *row, d *dataset) {
+	s := b.set(r, d)
+	b.openBroker(r, d, s)
+	defer s.broker.stop()
+	ctx, conn := context.Background(), connectPostgres(s.broker)
+	var end string
+	check(conn.QueryRow(ctx, "SELECT pg_current_wal_flush_lsn()::text").Scan(&end))
+	check(conn.Close(ctx))
+	client := b.start(recvlogical, nil, filepath.Join(postgresPrograms(), recvlogical), "--dbname", postgresURL, "--slot", "items", "--start", "--no-loop",
+		"--endpos", end, "--file", s.out, "--option", "proto_version=1", "--option", "publication_names=items")
+	<-client.exited
+	if written, err := os.Stat(s.out); client.err != nil || err != nil || written.Size() < 50*int64(d.facts.records) {
+		fatal("%s has not received the rows: see %s", recvlogical, client.log)
+	}
+	check(os.Remove(s.out))
+	cpu := client.cpu().Seconds() / float64(d.facts.records) * 1e6
+	b.results = append(b.results, result{row: r, product: recvlogical, cpu: cpu})
+	fmt.Fprintf(os.Stderr, "%-10s %s: CPU s per M %.2f\n", r.name, recvlogical, cpu)
 }
 
 // watchTable makes the table of a run. It follows a sequence instead of counting rows, so that watching costs nothing.

@@ -16,7 +16,7 @@ type row struct {
 	// peer is the Benthos configuration, or empty.
 	peer   string
 	target float64 // times less CPU than the peer
-	// beside names the row that this one is compared with, in place of a peer.
+	// beside names the row or the tool that this one is compared with, in place of a peer.
 	beside string
 }
 
@@ -82,6 +82,10 @@ var rows = []row{
 	{
 		name: "lookup", work: "as http-out, each result read from PostgreSQL by its id", in: byHTTP, out: byHTTP, perPost: 100, asks: true,
 		records: 2_000_000, expect: kept, graph: "lookup.nspl", beside: "postgres",
+	},
+	{
+		name: "capture", work: "as http-large, from the WAL of transactions of 1,000 inserts", in: byPostgres, out: byHTTP,
+		records: 2_000_000, expect: kept, graph: "capture.nspl", beside: recvlogical,
 	},
 	{
 		name: "guest", work: "as w1a, in a guest in Go", in: byFile, out: byFile, guest: true,

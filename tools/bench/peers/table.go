@@ -111,8 +111,11 @@ func (b *bench) besideTable() string {
 		rss, _ := b.median(r, "nervix", rssOf)
 		lost, _ := b.median(r, "nervix", lostOf)
 		times := "-"
-		other := slices.IndexFunc(rows, func(other row) bool { return other.name == r.beside })
-		if theirs, compared := b.median(&rows[other], "nervix", cpuOf); compared {
+		theirs, compared := b.median(r, r.beside, cpuOf)
+		if other := slices.IndexFunc(rows, func(other row) bool { return other.name == r.beside }); other >= 0 {
+			theirs, compared = b.median(&rows[other], "nervix", cpuOf)
+		}
+		if compared {
 			times = fmt.Sprintf("%.2f", cpu/theirs)
 		}
 		fmt.Fprintf(&text, "| %s | %s | **%.2f** | %s | %s | %.0f | %.0f |\n", r.name, r.work, cpu, times, r.beside, rss, lost)

@@ -6,9 +6,12 @@ import (
 	"strings"
 )
 
-// PeakMemory returns the most resident memory that the running server has had, in bytes; 0 where /proc does not tell.
-func (s *Server) PeakMemory() int64 {
-	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", s.command.Process.Pid))
+// PeakMemory returns that of the running server.
+func (s *Server) PeakMemory() int64 { return PeakMemory(s.command.Process.Pid) }
+
+// PeakMemory returns the most resident memory that a process has had, in bytes; 0 where /proc does not tell.
+func PeakMemory(pid int) int64 {
+	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	_, line, _ := strings.Cut(string(status), "VmHWM:")
 	var kibibytes int64
 	_, _ = fmt.Sscan(line, &kibibytes)

@@ -1,0 +1,84 @@
+package limits
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/controlplane/client"
+	"nervix/runtime/connector/postgres/postgrestest"
+	"nervix/runtime/connector/table/tabletest"
+	"nervix/tools/harness/launch"
+	"nervix/tools/harness/localcluster"
+)
+
+const captured = `CREATE CLIENT db TYPE POSTGRES CONFIG {'addr' = '%s'};
+	CREATE INGESTOR changes FROM POSTGRES db PUBLICATION items SLOT items DECODE JSON (id I64, note STRING OPTIONAL) INTO items SET id = 0;
+	CREATE WINDOW PROCESSOR sums FROM items WIDTH ALL GROUP BY id EMIT EACH 500ms INTO sums SET total = count(*), version = window_version();
+	CREATE EMITTER store FROM sums TO POSTGRES db INSERT TO TABLE sums ON CONFLICT ('id') DO UPDATE IF NEWER 'version';`
+
+// capture is a server that counts the records of a table.
+type capture struct {
+	*localcluster.Cluster
+	t        *testing.T
+	database *tabletest.Database
+}
+
+func startCapture(t *testing.T, rows int) capture {
+	programs := t.TempDir()
+	binary, err := launch.Program("nervix-server", programs)
+	require.NoError(t, err)
+	c := capture{t: t, database: postgrestest.StartLogical(t)}
+	c.database.Must(t, "CREATE TABLE items (id bigint PRIMARY KEY, note text); CREATE PUBLICATION items FOR TABLE items; CREATE TABLE sums (id bigint PRIMARY KEY, total bigint, version bigint)")
+	for first := 0; first < rows; first += 500_000 {
+		c.database.Must(t, insertItems(first, min(rows, first+500_000)))
+	}
+	c.Cluster = localcluster.Start(t, localcluster.Config{Binaries: strings.TrimSuffix(binary, "nervix-server"), Nodes: 1})
+	user, err := c.Dial(t.Context(), client.Config{})
+	require.NoError(t, err)
+	startDomain(t, user, fmt.Sprintf(captured, strings.ReplaceAll(c.database.URL(c.database.Address), "'", "%27")))
+	return c
+}
+
+func insertItems(first, end int) string {
+	return fmt.Sprintf("INSERT INTO items SELECT n, 'the note of row ' || n FROM generate_series(%d, %d) n", first, end-1)
+}
+
+// counted waits for a number of records, and returns their count and the most memory of the process so far.
+func (c capture) counted(least int) (total int, peak int64) {
+	require.Eventually(c.t, func() bool {
+		_, err := fmt.Sscan(c.database.Must(c.t, "SELECT coalesce(max(total), 0) FROM sums")[0], &total)
+		return err == nil && total >= least
+	}, 10*patience, 250*time.Millisecond)
+	peak = launch.PeakMemory(c.Nodes[0].PID())
+	c.t.Logf("%d records, %d MB at most", total, peak/1e6)
+	return total, peak
+}
+
+func TestATransactionOfFiveMillionRowsPassesThroughAKill(t *testing.T) {
+	const rows, most = 5_000_000, int64(200e6)
+	c := startCapture(t, 1)
+	c.counted(1)
+	c.database.Must(t, insertItems(1, 1+rows))
+	total, peak := c.counted(rows / 3)
+	require.Less(t, total, rows)
+	require.Less(t, peak, most)
+	require.NoError(t, c.Nodes[0].Kill())
+	require.NoError(t, c.Nodes[0].Start())
+	c.database.Must(t, insertItems(1+rows, 2+rows))
+	total, peak = c.counted(rows + 2)
+	require.Equal(t, rows+2, total)
+	require.Less(t, peak, most)
+}
+
+func TestASnapshotDoesNotGrowWithItsTable(t *testing.T) {
+	const few, many, scatter = 1_000_000, 10_000_000, 10e6
+	c := startCapture(t, many)
+	_, early := c.counted(few)
+	total, late := c.counted(many)
+	require.Equal(t, many, total)
+	require.Less(t, late, early+scatter)
+}
