@@ -129,6 +129,9 @@ bench-tests: build ## Test the tools of the benchmarks
 limits: build ## Take the programs to their limits of memory and connections
 	$(PART) -count=1
 
+sizes: build ## Take joins and change capture through millions of rows
+	$(PART) -count=1
+
 simulation: ## Run seeded clusters, deliveries and replicas with cuts, stalls, resets and restarts, on two cores; SAMPLE=3 runs a third of the seeds
 	./tools/gate/check/worlds ./tools/test/simulation TestCommandsSurviveFaults 1 300
 	SHARE=6 ./tools/gate/check/worlds ./tools/test/simulation TestWipedFounderStartsFirst 1 12

@@ -175,6 +175,3 @@ func (s *Snapshot) inFlowOrder(relays []string) []string {
 	}
 	return order
 }
-
-// SideRelays returns the relays that an operation publishes to apart from its routes.
-func SideRelays(plan revision.ProcessorOperation) []uint32 { return node.SideRelays(plan) }

@@ -99,6 +99,12 @@
   when: [tools/test/limits, tools/test/soak, tools/test/unauthenticated]
   tests:
     - packages: [./tools/test/limits, ./tools/test/soak, ./tools/test/unauthenticated]
+- target: sizes
+  tier: full
+  debian: [postgresql]
+  tests:
+    - packages: [./tools/test/limits]
+      run: ^Test(ATransactionOfFiveMillion|ASnapshotDoesNotGrow|AJoinFinishesABacklog|NoRowIsMissingWhile)
 - target: console
   tier: full
   when: [tools/console]

@@ -7,7 +7,7 @@ import (
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/controlplane/planner"
 	"nervix/generated/revision"
-	"nervix/runtime/execution"
+	"nervix/runtime/execution/offline"
 )
 
 // relayUse tells whether a node reads a relay, and whether routes or error policies lead to it.
@@ -45,7 +45,7 @@ func relayUses(of *revision.ExecutionRevision) []relayUse {
 	for _, plan := range nodes[*revision.Processor](of) {
 		read(plan.Inputs, plan.States)
 		route(plan.Routes)
-		for _, side := range execution.SideRelays(plan.Operation) {
+		for _, side := range offline.SideRelays(plan.Operation) {
 			uses[side].failed = true
 		}
 	}

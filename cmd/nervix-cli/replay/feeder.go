@@ -11,7 +11,7 @@ import (
 	"nervix/generated/model"
 	"nervix/generated/revision"
 	"nervix/grammar"
-	"nervix/runtime/node/ingest"
+	"nervix/runtime/execution/offline"
 )
 
 // intake is the text of the models by which JSON objects come into a graph. All have one name.
@@ -151,7 +151,7 @@ func feeder(name string, graph *revision.ExecutionRevision, relay *revision.Rela
 func eventTime(graph *revision.ExecutionRevision, schema *revision.Schema, wanted string) string {
 	candidates, ingestors := []string{wanted}, 0
 	for _, plan := range nodes[*revision.Ingestor](graph) {
-		if ingestors++; ingest.TimeField(plan) != nil {
+		if ingestors++; offline.TimeField(plan) != nil {
 			candidates = append(candidates, graph.Schemas[graph.Codecs[plan.Codec].Schema].Fields[*plan.TimestampColumn].Name)
 		}
 	}

@@ -13,8 +13,8 @@ import (
 	"nervix/generated/revision"
 	"nervix/generated/statement"
 	"nervix/grammar"
+	"nervix/runtime/execution/offline"
 	"nervix/runtime/guest"
-	"nervix/runtime/node/ingest"
 	"nervix/runtime/store/content"
 )
 
@@ -168,7 +168,7 @@ func (p *Plan) entry(name, time string) Entry {
 	for identity, plan := range nodes[*revision.Ingestor](p.Revision) {
 		if identity == name {
 			codec := &p.Revision.Codecs[plan.Codec]
-			entry := Entry{Ingestor: name, Plan: plan, Codec: codec, Schema: &p.Revision.Schemas[codec.Schema], Time: ingest.TimeField(plan)}
+			entry := Entry{Ingestor: name, Plan: plan, Codec: codec, Schema: &p.Revision.Schemas[codec.Schema], Time: offline.TimeField(plan)}
 			if column := timeColumn(entry.Schema, time); column != nil {
 				entry.Time = column
 			}

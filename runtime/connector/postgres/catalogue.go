@@ -96,8 +96,9 @@ type definition struct {
 	path    string
 	columns []definedColumn
 	// key has the columns of its replica identity, or else of its primary key, in the order of the index.
-	key  []definedColumn
-	full bool
+	key []definedColumn
+	// full tells that its old rows are whole. narrow tells that they only claim to be, because a partition has another identity.
+	full, narrow bool
 }
 
 type definedColumn struct {
@@ -107,7 +108,9 @@ type definedColumn struct {
 	place     int // in the key, from 1; 0 for none
 }
 
-const definitionQuery = `SELECT n.nspname, c.relname, c.relkind, c.relreplident, a.attname, a.atttypid, format_type(a.atttypid, -1), a.attgenerated, k.place, k.schema
+const definitionQuery = `SELECT n.nspname, c.relname, c.relkind, c.relreplident, a.attname, a.atttypid, format_type(a.atttypid, -1), a.attgenerated, k.place, k.schema,
+	c.relkind = 'p' AND c.relreplident = 'f' AND EXISTS (SELECT FROM pg_class l WHERE l.relispartition AND l.relkind = 'r' AND l.relreplident <> 'f'
+		AND c.oid IN (SELECT pg_partition_ancestors(l.oid)))
 FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
 LEFT JOIN pg_index i ON i.indrelid = c.oid AND CASE c.relreplident WHEN 'i' THEN i.indisreplident ELSE i.indisprimary END
 LEFT JOIN LATERAL (SELECT u.place, o.opcnamespace::regnamespace FROM unnest(i.indkey::int2[], i.indclass::oid[]) WITH ORDINALITY u (attnum, class, place)
@@ -120,7 +123,8 @@ func (c *catalogue) define(ctx context.Context, oid uint32) (*definition, error)
 	if err != nil || len(rows) == 0 {
 		return nil, err
 	}
-	d := &definition{schema: string(rows[0][0]), name: string(rows[0][1]), path: "pg_catalog", full: string(rows[0][3]) == "f"}
+	d := &definition{schema: string(rows[0][0]), name: string(rows[0][1]), path: "pg_catalog", narrow: string(rows[0][10]) == "t"}
+	d.full = string(rows[0][3]) == "f" && !d.narrow
 	if d.from = d.quoted(); string(rows[0][2]) != "p" {
 		d.from = "ONLY " + d.from
 	}

@@ -253,7 +253,7 @@ func (d *decoder) change(tag byte, r *reading) error {
 	if hasOld {
 		r.tuple(&d.old, len(t.columns))
 		for i := range t.columns {
-			d.old.unchanged[i] = d.old.unchanged[i] || part == 'K' && t.anonymous[i]
+			d.old.unchanged[i] = d.old.unchanged[i] || t.anonymous[i] && (part == 'K' || d.old.values[i] == nil)
 		}
 	}
 	if tag == 'D' {

@@ -213,6 +213,8 @@ func (s *session) prepareRelation(ctx context.Context, t *relation) (err error) 
 	for i, column := range t.columns {
 		if !t.full && !t.anonymous[i] || now != nil && slices.ContainsFunc(now.key, func(c definedColumn) bool { return c.Name == column.Name }) {
 			t.key = append(t.key, i)
+		} else if now != nil && now.narrow {
+			t.anonymous[i] = true
 		}
 	}
 	t.deletes = s.deletes

@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -37,11 +38,18 @@ func (s *session) due() bool {
 }
 
 // tablesQuery tells a table that has left the publication and come back, or has another filter now, by the OID of its entry.
-const tablesQuery = `SELECT t.relid, greatest(p.oid, (SELECT max(r.oid) FROM pg_publication_rel r
-	WHERE r.prpubid = p.oid AND r.prrelid = ANY (t.relid || ARRAY(SELECT a.relid::oid FROM pg_partition_ancestors(t.relid) a))))
-FROM pg_publication p, pg_get_publication_tables(p.pubname::text) t WHERE p.pubname = $1 ORDER BY 1`
+//
+// It also tells whether the table was created under that entry, so that the stream has all its rows. The system columns of a table
+// stay in the catalogue as it was created, while ATTACH rewrites each of its other columns, and SET SCHEMA its type.
+const tablesQuery = `SELECT t.relid, greatest(p.oid, (SELECT max(r.oid) FROM pg_publication_rel r WHERE r.prpubid = p.oid AND r.prrelid = ANY (line.oids)),
+		(SELECT max(n.oid) FROM pg_publication_namespace n JOIN pg_class c ON c.relnamespace = n.pnnspid WHERE n.pnpubid = p.oid AND c.oid = ANY (line.oids))),
+	(SELECT bool_and(y.xmin = s.xmin AND EXISTS (SELECT FROM pg_attribute a WHERE a.attrelid = c.oid AND a.attnum > 0 AND a.xmin = s.xmin AND a.cmin = s.cmin))
+		FROM pg_class c JOIN pg_type y ON y.oid = c.reltype JOIN pg_attribute s ON s.attrelid = c.oid AND s.attnum = -1
+		WHERE c.oid = t.relid OR c.oid = ANY (line.oids) AND c.relispartition)
+FROM pg_publication p, pg_get_publication_tables(p.pubname::text) t,
+	LATERAL (SELECT t.relid || ARRAY(SELECT a.relid::oid FROM pg_partition_ancestors(t.relid) a)) line (oids) WHERE p.pubname = $1 ORDER BY 1`
 
-// list follows the publication, and returns its tables. One that is new gets a snapshot.
+// list follows the publication, and returns its tables. One that is new gets a snapshot, unless it was created in the publication.
 func (s *session) list(ctx context.Context) (tables []checkpoint.CapturedTable, _ error) {
 	defer func() { s.snapshot.listed = time.Now() }() // newer servers wait for the lock of a table here
 	if err := s.readPublication(ctx); err != nil {
@@ -51,14 +59,15 @@ func (s *session) list(ctx context.Context) (tables []checkpoint.CapturedTable, 
 	if err != nil {
 		return nil, err
 	}
-	before, added := s.ledger.current().Tables, false
+	before, added, changed := s.ledger.current().Tables, false, false
 	for _, row := range rows {
 		t := checkpoint.CapturedTable{OID: uint32(number(row[0])), Member: uint32(number(row[1]))}
 		at, known := slices.BinarySearchFunc(before, t.OID, func(t checkpoint.CapturedTable, oid uint32) int { return int(t.OID) - int(oid) })
 		if known && before[at].Member == t.Member {
 			t = before[at]
 		} else {
-			added = true
+			t.Done = !known && string(row[2]) == "t" && slices.ContainsFunc(before, func(other checkpoint.CapturedTable) bool { return other.Member == t.Member })
+			added, changed = added || !t.Done, true
 		}
 		tables = append(tables, t)
 	}
@@ -76,7 +85,7 @@ func (s *session) list(ctx context.Context) (tables []checkpoint.CapturedTable, 
 			return nil, err
 		}
 	}
-	if added || len(tables) != len(before) {
+	if changed || len(tables) != len(before) {
 		s.ledger.change(func(at *checkpoint.Capture) { at.Tables = tables })
 	}
 	s.showSnapshot()
@@ -295,41 +304,42 @@ func (s *session) readChunk(ctx context.Context, t *published, cursor *checkpoin
 		}
 	}
 	limit, last, rest := s.snapshot.pace.limit(s.chunkRows), make([][]byte, len(key)), false
+	scanned := 0
 	err := s.catalogue.scan(ctx, t.definition, t.chunkQuery(key, len(cursor.After) > 0, limit), texts(slices.Concat(cursor.Last, cursor.After)), func(values [][]byte) {
 		if rest = s.bytes > groupBytes; rest {
 			return
 		}
-		payload := s.write(t.relation.shape, values[len(key):], nil)
-		s.records = append(s.records, record{payload: payload, of: t.relation, offset: s.at.next + int64(len(s.records)), time: s.snapshot.began})
-		s.bytes += len(payload)
+		if scanned++; string(values[len(key)]) == "t" {
+			payload := s.write(t.relation.shape, values[len(key)+1:], nil)
+			s.records = append(s.records, record{payload: payload, of: t.relation, offset: s.at.next + int64(len(s.records)), time: s.snapshot.began})
+			s.bytes += len(payload)
+		}
 		for i := range last {
 			last[i] = append(last[i][:0], values[i]...)
 		}
 	})
-	s.snapshot.pace.learn(len(s.records), s.bytes)
-	if cursor.After = keyOf(last); len(s.records) < limit && !rest {
+	s.snapshot.pace.learn(scanned, s.bytes)
+	if cursor.After = keyOf(last); scanned < limit && !rest {
 		*cursor = checkpoint.CapturedTable{OID: cursor.OID, Member: cursor.Member, Done: true}
 	}
 	return err
 }
 
-// chunkQuery selects the key and then the published columns. Its parameters are the highest key and, with after, the last one read.
+// chunkQuery selects the key, the verdict of the row filter and the published columns. As a condition, the filter could make the query
+// pass over any number of rows. Its parameters are the highest key and, with after, the last one read.
 func (t *published) chunkQuery(key []string, after bool, limit int) string {
 	var places, order []string
 	for i := range 2 * len(key) {
 		places, order = append(places, "$"+strconv.Itoa(i+1)), append(order, strconv.Itoa(i+1))
 	}
 	keys := strings.Join(key, ", ")
-	text := "SELECT " + keys
+	text := "SELECT " + keys + ", (" + cmp.Or(t.filter, "true") + ")"
 	for _, column := range t.relation.columns {
 		text += ", " + quote(column.Name)
 	}
 	text += " FROM " + t.from + " WHERE (" + keys + ") <= (" + strings.Join(places[:len(key)], ", ") + ")"
 	if after {
 		text += " AND (" + keys + ") > (" + strings.Join(places[len(key):], ", ") + ")"
-	}
-	if t.filter != "" {
-		text += " AND (" + t.filter + ")"
 	}
 	return text + " ORDER BY " + strings.Join(order[:len(key)], ", ") + " LIMIT " + strconv.Itoa(limit)
 }

@@ -28,6 +28,8 @@ func TestCaptureReadsRows(t *testing.T) {
 		"types are the same from both":                (*rig).types,
 		"keys are compared by the server":             (*rig).keys,
 		"partitions, column lists and row filters":    (*rig).publications,
+		"a partition that is created has no snapshot": (*rig).newPartitions,
+		"partitions without whole old rows":           (*rig).narrowPartitions,
 		"a snapshot reads each row once":              (*rig).linear,
 		"a table without a key":                       (*rig).keyless,
 		"a table that does not fit stops the source":  (*rig).unfit,
@@ -155,6 +157,27 @@ func (r *rig) publications() {
 	r.sql("ALTER PUBLICATION % SET TABLE ONLY %, %p (id, v) WHERE (id = 2)")
 	r.await("the new snapshot", func() bool { return len(r.changes(false)) == 7 })
 	require.Equal(r.t, `snapshot {"id":2,"v":0}`, r.changes(false)[6].String())
+}
+
+func (r *rig) newPartitions() {
+	r.sql(`CREATE TABLE %p (id serial PRIMARY KEY, v int) PARTITION BY RANGE (id); CREATE TABLE %p0 PARTITION OF %p FOR VALUES FROM (0) TO (10);
+		ALTER PUBLICATION % SET TABLE %p`)
+	r.stream()
+	r.stop()
+	r.sql("CREATE TABLE %p1 PARTITION OF %p FOR VALUES FROM (10) TO (20); INSERT INTO %p VALUES (11)")
+	r.sql("CREATE TABLE %p2 (LIKE %p); INSERT INTO %p2 VALUES (21); ALTER TABLE %p ATTACH PARTITION %p2 FOR VALUES FROM (20) TO (30)")
+	r.stream()
+	r.expect(`insert {"id":11,"v":null}`, `snapshot {"id":21,"v":null}`)
+}
+
+// REPLICA IDENTITY does not pass from a table to its partitions.
+func (r *rig) narrowPartitions() {
+	r.sql(`CREATE TABLE %p (id int PRIMARY KEY, big text) PARTITION BY RANGE (id); CREATE TABLE %p0 PARTITION OF %p DEFAULT; INSERT INTO %p VALUES (1, ` + large + `);
+		ALTER TABLE %p REPLICA IDENTITY FULL; ALTER PUBLICATION % SET (publish_via_partition_root); ALTER PUBLICATION % SET TABLE %p`)
+	r.plan.WithoutSnapshot = true
+	r.stream()
+	r.sql("UPDATE %p SET id = 2")
+	r.expect(`delete {"id":1}`, `insert {"id":2,"big":"`+r.sql("SELECT big FROM %p")[0]+`"}`)
 }
 
 // linear has a table without statistics.

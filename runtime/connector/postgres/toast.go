@@ -101,6 +101,8 @@ func (s *session) fetch(ctx context.Context, wanted []*record) error {
 		}
 		if r.partial = nil; !gone {
 			r.payload = s.write(t.shape, row.values, row.unchanged)
+		} else if values[1] == nil && !t.deletes {
+			s.config.Notices.Gap(1, "a row of table '"+t.name+"' was deleted before the large values of its update were read; give the table REPLICA IDENTITY FULL")
 		}
 		s.bytes, size, done = s.bytes-row.size+len(r.payload), size+len(r.payload), done+1
 	})
