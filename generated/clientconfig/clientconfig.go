@@ -611,12 +611,15 @@ type Postgres struct {
 	TimeoutGroup
 	// Addr: postgres://user:password@host:5432/database, or host=… user=… dbname=…; sslmode as in libpq.
 	Addr string
+	// Bytea: Whether an emitter writes the bytes of a text to a bytea column, or reads it as a literal, as change capture gives it.
+	Bytea string
 }
 
 // Fields implements Struct.
 func (c *Postgres) Fields() []Field {
 	fields := []Field{
 		{Name: "addr", Into: &c.Addr, Required: true},
+		{Name: "bytea", Into: &c.Bytea, Default: "bytes", Choices: []string{"bytes", "literal"}},
 	}
 	fields = append(fields, c.TableGroup.Fields()...)
 	fields = append(fields, c.TimeoutGroup.Fields()...)

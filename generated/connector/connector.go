@@ -1154,7 +1154,7 @@ var Names = map[model.ClientType][]string{
 	model.ClientTypeFolder:      {"path"},
 	model.ClientTypeIcebergRest: {"uri", "warehouse", "prefix", "token", "credential", "oauth2-server-uri", "scope", "audience", "resource", "host_identity", "rest.sigv4-enabled", "rest.signing-name", "rest.signing-region", "header.*", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeClickhouse:  {"addr", "user", "password", "database", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
-	model.ClientTypePostgres:    {"addr", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypePostgres:    {"addr", "bytea", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeMysql:       {"addr", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeMongodb:     {"addr", "database", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeSyslog:      {"protocol", "addr", "max_message_size", "framing", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},

@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"bytes"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -37,6 +38,8 @@ type database struct {
 	columns      []column
 	// keys are the columns that tell a repeated key; none unless conflicts update.
 	keys []int
+	// literals tells that a text for a bytea column stands for other bytes than its own.
+	literals bool
 
 	conn *pgconn.PgConn
 	// types are the OIDs of the columns for which the statement was made on this connection.
@@ -78,6 +81,9 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 		return nil, err
 	}
 	d := &database{config: settings, plan: plan, options: options, notices: config.Notices, unwritten: map[string]bool{}}
+	var own clientconfig.Postgres
+	_ = connector.SettingsOf(config.Client).Read(&own) // read has checked them
+	d.literals = own.Bytea == "literal"
 	d.acknowledged = config.Delivery.Mode != revision.AckModeNoAck
 	for i, field := range table.Stored(plan.Conflict, config.Columns) {
 		d.columns = append(d.columns, column{name: field.Name, form: table.Form{Documents: field.Document}})
@@ -218,6 +224,9 @@ func (d *database) fill(columns []arrow.Array, rows []int32, room int) error {
 				to = table.AppendText(to, values, int(row), c.form)
 				if c.longest > 0 && len(to)-at > c.longest {
 					return table.Refused(d.plan.Table, reasons["22001"]+" (column '"+c.name+"')")
+				}
+				if c.form.Hex && bytes.HasPrefix(bytes.TrimLeft(to[at:], `{"\`), []byte("x5c78")) { // the digits of \x
+					d.notices.Warn("bytea", "a text that begins with \\x is stored letter by letter; to store the bytes that it stands for, set 'bytea' = 'literal'")
 				}
 				binary.BigEndian.PutUint32(to[at-4:], uint32(len(to)-at))
 			}

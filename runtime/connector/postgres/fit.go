@@ -60,7 +60,7 @@ func (f fields) fit(t *relation) error {
 		case !carries(t.shape[at].kind, field):
 			reason = "has " + t.shape[at].kind.String() + " in column '" + field.Name + "', which its field cannot take; change the type of the field"
 		case !field.Optional && t.deletes && t.anonymous[at] && slices.Contains(t.anonymous, false):
-			reason = "leaves column '" + field.Name + "' out of its deletes; make the field OPTIONAL, or give the table REPLICA IDENTITY FULL, and each of its partitions too"
+			reason = "leaves column '" + field.Name + "' out of its deletes; make the field OPTIONAL, or give the table REPLICA IDENTITY FULL, and each of its partitions too; earlier deletes then need REWIND INGESTOR"
 		}
 		if reason != "" {
 			return &failure.UnfitTable{Table: t.name, Reason: reason}

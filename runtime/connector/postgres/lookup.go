@@ -53,7 +53,7 @@ func OpenAsker(config connector.AskerConfig) (connector.Asker, error) {
 	if given, _ := parameters(strings.TrimSpace(connector.SettingsOf(config.Client).Get("addr"))); given["target_session_attrs"] == "" {
 		settings.ValidateConnect = nil // a standby can answer too
 	}
-	keys := &database{config: settings, plan: &revision.PostgresSink{Table: plan.Table}}
+	keys := &database{config: settings, literals: true, plan: &revision.PostgresSink{Table: plan.Table}}
 	for _, name := range plan.Columns {
 		keys.columns = append(keys.columns, column{name: name})
 	}

@@ -10,6 +10,7 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
+	"nervix/runtime/connector/connectortest"
 	"nervix/runtime/connector/postgres/postgrestest"
 	"nervix/runtime/connector/table/tabletest"
 )
@@ -41,8 +42,21 @@ func TestAgainstTheServer(t *testing.T) {
 	t.Run("a refused login shows its message", s.refusedByAPooler)
 	t.Run("sslrootcert=system", s.systemAuthorities)
 	t.Run("a commit that a crash undoes is told", s.durability)
+	t.Run("bytea as change capture gives it", s.literals)
 	t.Run("large rows", s.large)
 	t.Run("sslmode", s.sslmode)
+}
+
+func (s subject) literals(t *testing.T) {
+	for setting, want := range map[string]string{"bytes": `\x5c7830306666`, "literal": `\x00ff`} {
+		name := s.Create(t, "v bytea")
+		sink := s.Open(t, tabletest.Target{
+			Table: name, Columns: []revision.Field{tabletest.Column("v", datatype.KindString)}, Settings: []revision.Setting{{Key: "bytea", Value: setting}},
+		})
+		sink.Store(`["\\x00ff"]`)
+		require.Equal(t, []string{want}, s.Must(t, "SELECT v FROM "+name))
+		require.Equal(t, setting == "bytes", connectortest.Standing(sink.Notices, "bytea") != "")
+	}
 }
 
 func (s subject) durability(t *testing.T) {

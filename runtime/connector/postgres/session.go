@@ -33,6 +33,7 @@ type session struct {
 	backend   uint32    // the process behind the stream
 	slotSeen  time.Time // when that last had the slot
 	deletes   bool      // the publication has them
+	single    bool      // it has one table
 	snapshot  snapshot
 	toast     pace
 	// doubted keeps the failure of the last session standing for a while. worked tells that it has been taken back.
@@ -218,7 +219,22 @@ func (s *session) prepareRelation(ctx context.Context, t *relation) (err error) 
 		}
 	}
 	t.deletes = s.deletes
-	return s.fields.fit(t)
+	return s.fit(t)
+}
+
+// fit compares a table with the codec. If it is the only one, it warns of a field that no record has.
+func (s *session) fit(t *relation) error {
+	warning := ""
+	for _, field := range s.fields.list {
+		if s.single && !slices.ContainsFunc(t.shape, func(m member) bool { return m.name == field.Name }) {
+			warning = "table '" + t.name + "' has no published column '" + field.Name + "', so that field is always null"
+		}
+	}
+	err := s.fields.fit(t)
+	if err == nil {
+		s.config.Notices.Warn("columns", warning)
+	}
+	return err
 }
 
 // deliver returns when every record is on its way, or with all when every one is settled. After a failure it repeats the

@@ -71,6 +71,7 @@ func (s *session) list(ctx context.Context) (tables []checkpoint.CapturedTable, 
 		}
 		tables = append(tables, t)
 	}
+	s.single = len(tables) == 1
 	warning := ""
 	if len(tables) == 0 {
 		warning = "publication '" + s.plan.Publication + "' has no table"
@@ -283,7 +284,7 @@ func (s *session) publish(ctx context.Context, oid uint32) (*published, error) {
 	if t.shape, err = s.catalogue.shape(ctx, t.columns); err != nil {
 		return nil, err
 	}
-	return &published{definition: now, relation: t, filter: string(rows[0][0])}, s.fields.fit(t)
+	return &published{definition: now, relation: t, filter: string(rows[0][0])}, s.fit(t)
 }
 
 // readChunk makes records of the rows behind a cursor, and moves it. Only the server compares keys.

@@ -30,6 +30,7 @@ func TestCaptureReadsRows(t *testing.T) {
 		"partitions, column lists and row filters":    (*rig).publications,
 		"a partition that is created has no snapshot": (*rig).newPartitions,
 		"partitions without whole old rows":           (*rig).narrowPartitions,
+		"a field that has lost its column is told":    (*rig).renamed,
 		"a snapshot reads each row once":              (*rig).linear,
 		"a table without a key":                       (*rig).keyless,
 		"a table that does not fit stops the source":  (*rig).unfit,
@@ -180,6 +181,14 @@ func (r *rig) narrowPartitions() {
 	r.expect(`delete {"id":1}`, `insert {"id":2,"big":"`+r.sql("SELECT big FROM %p")[0]+`"}`)
 }
 
+func (r *rig) renamed() {
+	r.decodes(revision.WireField{Name: "v", Type: revision.WireTypeInteger, Optional: true})
+	r.stream()
+	r.sql("ALTER TABLE % RENAME v TO w; INSERT INTO % VALUES (1)")
+	r.catchUp()
+	require.Contains(r.t, r.shows("columns"), "has no published column 'v', so that field is always null")
+}
+
 // linear has a table without statistics.
 func (r *rig) linear() {
 	r.sql("ALTER TABLE % SET (autovacuum_enabled = off)")
@@ -223,6 +232,7 @@ func (r *rig) unfit() {
 	r.decodes(revision.WireField{Name: "v", Type: revision.WireTypeString, Optional: true})
 	r.start()
 	r.expect(`insert {"id":1,"v":1,"big":null}`, `insert {"id":2,"v":"two","big":null}`)
+	require.Empty(r.t, r.shows("columns"))
 
 	// Only a REWIND gets past changes that no codec for the present table can read.
 	r.stop()

@@ -65,7 +65,7 @@ func (d *database) describe(ctx context.Context) error {
 		element := strings.TrimSuffix(c.cast, "[]")
 		c.longest, c.form = cutting[c.cast], table.Form{
 			Braces: string(row[1]) == "t", Microseconds: string(row[2]) == "t",
-			TimeOfDay: strings.HasPrefix(element, "time with"), Hex: element == "bytea", Documents: c.form.Documents,
+			TimeOfDay: strings.HasPrefix(element, "time with"), Hex: element == "bytea" && !d.literals, Documents: c.form.Documents,
 		}
 	}
 	if err := errors.Join(d.warnOfCrashes(ctx), d.warnOfNoKey(ctx)); err != nil {
