@@ -82,7 +82,7 @@ func changeItems(ctx context.Context, database *tabletest.Database, random *rand
 // TestClusterKillsLeaveCaptureExact strikes as often after a snapshot as during it, compares, and begins again with a new domain.
 func TestClusterKillsLeaveCaptureExact(t *testing.T) {
 	c := startCluster(t, electing)
-	database, faults, seed := postgrestest.StartLogical(t), effort.Kills(3), rand.Uint64()
+	database, faults, seed := postgrestest.StartLogical(t), effort.Kills(4), rand.Uint64()
 	t.Log("seed", seed)
 	random, steps := rand.New(rand.NewPCG(seed, 0)), []string{"ingestor changes", "ingestor changes", "ingestor changes", "join answers", "window_processor sums", "emitter copy"}
 	count := func(query string) string { return database.Must(t, "SELECT count(*) FROM "+query)[0] }
@@ -108,14 +108,19 @@ func TestClusterKillsLeaveCaptureExact(t *testing.T) {
 		written := make(chan error, 1)
 		go func() { written <- changeItems(ctx, database, rand.New(rand.NewPCG(seed, uint64(cycle+1)))) }()
 
-		for loading := true; during+after < faults && (loading || after < during); {
+		last := fmt.Sprint("copy WHERE id = ", lastCaptured)
+		for range min(10, (faults-during-after+1)/2) {
 			c.strike(during+after, random, steps, func() {
-				if loading = count(fmt.Sprint("copy WHERE id = ", lastCaptured)) == "0"; loading {
+				if count(last) == "0" {
 					during++
 				} else {
 					after++
 				}
 			})
+		}
+		equal("SELECT count(*) FROM "+last, "SELECT 1")
+		for ; after < during && during+after < faults; after++ {
+			c.strike(during+after, random, steps, func() {})
 		}
 		stop()
 		c.must(<-written)
