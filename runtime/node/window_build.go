@@ -80,7 +80,7 @@ func (k stoppedWindows) LeaveCounts() { k.windows.Late = 0 }
 
 func (k stoppedWindows) Size() operator.Size {
 	rows, bytes := k.windows.Size()
-	return operator.Size{k.windows.Open(), rows, bytes}
+	return operator.Size{Windows: k.windows.Open(), Rows: rows, Bytes: bytes}
 }
 
 func (k stoppedWindows) PassTo(next operator.Transform, carry statename.Carry) bool {
