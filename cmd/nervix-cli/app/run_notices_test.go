@@ -228,7 +228,7 @@ func TestAJoinTellsOfLateAndDroppedRows(t *testing.T) {
 		fmt.Fprintf(&unsorted, `{"at":%d,"k":0,"pad":"%0400d"}`+"\n", 1e9+i%(rows/2), 0)
 	}
 	side := func(name string) string {
-		return "CREATE INGESTOR " + name + " FROM ENDPOINT '/" + name + "' DECODE JSON (at DATETIME AS EPOCH_S, k I64) TIMESTAMP AT at INTO " + name + ";"
+		return "CREATE INGESTOR " + name + " FROM ENDPOINT '/" + name + "' DECODE JSON (at DATETIME AS EPOCH, k I64) TIMESTAMP AT at INTO " + name + ";"
 	}
 	d := newDesk(t, map[string]string{
 		"sorted.jsonl": sorted.String(), "unsorted.jsonl": unsorted.String(),

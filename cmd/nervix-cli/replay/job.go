@@ -68,6 +68,15 @@ func FailureOf(event report.Event) Failure {
 	return Failure{In: report.Name(event.Node), Rows: max(1, event.Rows), Projection: projection}
 }
 
+// tell passes on what a step reports. A caution fails no row.
+func (j *Job) tell(event report.Event) {
+	if event.Kind == report.Caution {
+		j.Remark(report.Name(event.Node) + ": " + event.Message)
+	} else {
+		j.Failed(FailureOf(event))
+	}
+}
+
 // running is a job under way.
 type running struct {
 	*Job
@@ -92,7 +101,7 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 	}
 	r.plan.threads = datafile.NewThreads(j.Threads)
 	r.config = offline.Config{
-		Content: r.plan.Content, Secrets: r.plan.Secrets, Guests: r.plan.Guests, Start: j.Start, Report: func(event report.Event) { j.Failed(FailureOf(event)) },
+		Content: r.plan.Content, Secrets: r.plan.Secrets, Guests: r.plan.Guests, Start: j.Start, Report: j.tell,
 		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{}, Askers: r.plan.Askers(),
 	}
 	defer func() {

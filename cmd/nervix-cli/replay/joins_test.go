@@ -73,7 +73,9 @@ func (j *joined) run(files ...datafile.Cutter) []string {
 	require.NoError(j.t, j.replay.Play(j.t.Context(), feeds))
 	left, err := j.replay.Finish(j.t.Context())
 	require.NoError(j.t, err)
-	require.Empty(j.t, left)
+	for _, step := range left {
+		require.Zero(j.t, step.Retained+step.Waiting)
+	}
 	return j.sorted()
 }
 

@@ -220,7 +220,7 @@ test('each kind of model shows its own difference, although they share a name', 
   writeFileSync(changed, everyKind(2));
   const { changes } = JSON.parse(await cli('--output', 'json', 'apply', '--dry-run', changed));
   const kinds = [...textOf('spec/model/model.yaml').matchAll(/text: ([a-z ]+), is: /g)].map(([, kind]) => kind).filter((kind) => kind !== 'resource');
-  assert.deepEqual(changes.map(({ kind }) => kind).toSorted(), kinds.toSorted());
+  assert.deepEqual(changes.map(({ kind }) => kind).toSorted(), [...new Set(kinds)].toSorted());
 
   const page = await visit(t, 'edit?domain=kinds');
   await says(draft(page), /no changes/);

@@ -55,6 +55,14 @@ var feeds = map[string]func(plant) feed{
 		s := redisStreams{redistest.New(p.t)}
 		return feed{declared: clientAt("REDIS", s.URL()), from: "REDIS STREAM source KEY 'plant:readings' GROUP nervix", send: func(rows []string) error { return s.Send("", rows...) }}
 	},
+	"POSTGRES": func(p plant) feed {
+		d := postgrestest.StartLogical(p.t)
+		d.Must(p.t, "CREATE TABLE items (id bigint); CREATE PUBLICATION items FOR TABLE items WITH (publish = 'insert')")
+		return feed{declared: clientAt("POSTGRES", d.URL(d.Address)), from: "POSTGRES source PUBLICATION items SLOT items WITHOUT SNAPSHOT", send: func(rows []string) error {
+			_, err := d.Query("INSERT INTO items SELECT * FROM json_populate_recordset(NULL::items, '[" + strings.Join(rows, ",") + "]')")
+			return err
+		}}
+	},
 	"RABBITMQ": func(p plant) feed {
 		b := rabbitmqtest.New(p.t)
 		q := b.Queue(p.t, nil)
