@@ -116,7 +116,12 @@ func (r *run) run(ctx context.Context, graph *replay.Graph) (err error) {
 // watch returns the configuration that collects all outputs which steps compare.
 func (r *run) watch(steps []Step) (offline.Config, error) {
 	config := offline.Config{
-		Content: r.plan.Content, Secrets: r.plan.Secrets, Guests: r.plan.Guests, Start: start, Report: func(event report.Event) { r.failures = append(r.failures, replay.FailureOf(event)) },
+		Content: r.plan.Content, Secrets: r.plan.Secrets, Guests: r.plan.Guests, Start: start,
+		Report: func(event report.Event) {
+			if event.Kind != report.Caution {
+				r.failures = append(r.failures, replay.FailureOf(event))
+			}
+		},
 		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{}, Askers: r.plan.Askers(),
 	}
 	byLabel := map[string]*output{}
