@@ -1,11 +1,13 @@
 package limits
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/client"
@@ -62,7 +64,9 @@ func TestATransactionOfFiveMillionRowsPassesThroughAKill(t *testing.T) {
 	const rows, most = 5_000_000, int64(200e6)
 	c := startCapture(t, 1)
 	c.counted(1)
-	c.database.Must(t, insertItems(1, 1+rows))
+	patient, err := pgconn.Connect(t.Context(), c.database.URL(c.database.Address)+"?sslmode=disable")
+	require.NoError(t, err)
+	require.NoError(t, errors.Join(patient.Exec(t.Context(), insertItems(1, 1+rows)).Close(), patient.Close(t.Context())))
 	total, peak := c.counted(rows / 3)
 	require.Less(t, total, rows)
 	require.Less(t, peak, most)
