@@ -155,11 +155,8 @@ func (s *Store) put(place Place, piece *Piece) error {
 		s.staged.Store(place, staged{piece.At, whole, sections})
 		return batch.CommitUnsynced()
 	}
-	if prefix := place.key(spaceSections); whole {
-		if end > 0 {
-			batch.DeleteRange(prefix, place.section(end))
-		}
-		batch.DeleteRange(place.section(end+sections), after(prefix)) // of writes that never ended
+	if whole {
+		s.dropOthers(batch, place, header.First, end, end+sections)
 		header = &checkpoint.Header{Fingerprint: piece.Fingerprint, First: end, Rewound: piece.Rewound}
 	}
 	header.Sections, header.Reign, header.Write, header.Doubted = header.Sections+sections, piece.At.Reign, piece.At.Write, false
@@ -169,6 +166,25 @@ func (s *Store) put(place Place, piece *Piece) error {
 	}
 	batch.Set(place.key(spaceHeaders), encoded)
 	return s.save(batch)
+}
+
+// shortChain is the most sections that are deleted one by one.
+const shortChain = 64
+
+// dropOthers deletes the chain from first to end, and what writes that never ended have left from next on. It spares deletions
+// of ranges: Pebble sorts all of those in its memory anew after each one, at a cost that is quadratic where they overlap.
+func (s *Store) dropOthers(batch *database.Batch, place Place, first, end, next uint64) {
+	if end-first > shortChain {
+		batch.DeleteRange(place.section(first), place.section(end))
+	} else {
+		for number := first; number < end; number++ {
+			batch.Delete(place.section(number))
+		}
+	}
+	// Behind a header that was unreadable, sections may lie anywhere.
+	if left, err := s.db.Get(place.section(next)); left != nil || err != nil || end == 0 {
+		batch.DeleteRange(place.section(next), after(place.key(spaceSections)))
+	}
 }
 
 // Read returns a piece of the chain of a place, as that of a whole write; nil without a copy. The pieces belong together

@@ -16,6 +16,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/runtime/store/database"
+	"nervix/tools/harness/effort"
 )
 
 // writeOf makes a write with one section for each text.
@@ -91,6 +92,24 @@ func TestAWriteMustFollowTheCopy(t *testing.T) {
 	require.Equal(t, map[uint64]string{2: "a", 3: "b", 1: "c"}, got)
 	require.NoError(t, store.Purge(place))
 	require.ErrorIs(t, store.Put(place, &Piece{At: Position{Reign: 9, Write: 1}, Offset: 1}), ErrGap, "the first piece was purged")
+}
+
+// A source saves its offsets whole, many times a second.
+func TestWholeWritesDoNotGetDearer(t *testing.T) {
+	store := open(t, vfs.NewMem())
+	defer store.Close()
+	write := writeOf(t, true, map[uint64]string{1: "a"})
+	hundred := func() {
+		for range 100 {
+			require.NoError(t, store.Write(place, 1, write))
+		}
+	}
+	first := effort.Allocated(hundred)
+	hundred()
+	require.Less(t, effort.Allocated(hundred), 2*first+1<<20)
+	sections, prefix := 0, place.key(spaceSections)
+	require.NoError(t, store.db.Scan(prefix, after(prefix), func(_, _ []byte) bool { sections++; return true }))
+	require.Equal(t, len(write.Sections), sections)
 }
 
 func TestADamagedSectionIsNotPassedOn(t *testing.T) {

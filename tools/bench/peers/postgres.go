@@ -26,6 +26,8 @@ const (
 func postgresPrograms() string {
 	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
 	if path, err := exec.LookPath("initdb"); err == nil {
+		path, err = filepath.EvalSymlinks(path) // the other programs may have no link
+		check(err)
 		found = append(found, path)
 	}
 	if len(found) == 0 {
