@@ -17,12 +17,13 @@ import (
 	"nervix/tools/harness/localcluster"
 )
 
+// captured has no state, whose writes would fill the buffers of the store however they were fed.
 const captured = `CREATE CLIENT db TYPE POSTGRES CONFIG {'addr' = '%s'};
-	CREATE INGESTOR changes FROM POSTGRES db PUBLICATION items SLOT items DECODE JSON (id I64, note STRING OPTIONAL) INTO items SET id = 0;
-	CREATE WINDOW PROCESSOR sums FROM items WIDTH ALL GROUP BY id EMIT EACH 500ms INTO sums SET total = count(*), version = window_version();
-	CREATE EMITTER store FROM sums TO POSTGRES db INSERT TO TABLE sums ON CONFLICT ('id') DO UPDATE IF NEWER 'version';`
+	CREATE INGESTOR changes FROM POSTGRES db PUBLICATION items SLOT items DECODE JSON (id I64, note STRING OPTIONAL)
+	  INTO items INHERIT id SET place = metadata.offset WHERE message.id %% 1000 = 0;
+	CREATE EMITTER store FROM items TO POSTGRES db INSERT TO TABLE seen ON CONFLICT DO NOTHING;`
 
-// capture is a server that counts the records of a table.
+// capture is a server that notes the offset of every thousandth row of a table.
 type capture struct {
 	*localcluster.Cluster
 	t        *testing.T
@@ -34,7 +35,7 @@ func startCapture(t *testing.T, rows int) capture {
 	binary, err := launch.Program("nervix-server", programs)
 	require.NoError(t, err)
 	c := capture{t: t, database: postgrestest.StartLogical(t)}
-	c.database.Must(t, "CREATE TABLE items (id bigint PRIMARY KEY, note text); CREATE PUBLICATION items FOR TABLE items; CREATE TABLE sums (id bigint PRIMARY KEY, total bigint, version bigint)")
+	c.database.Must(t, "CREATE TABLE items (id bigint PRIMARY KEY, note text); CREATE PUBLICATION items FOR TABLE items; CREATE TABLE seen (id bigint, place bigint, PRIMARY KEY (id, place))")
 	for first := 0; first < rows; first += 500_000 {
 		c.database.Must(t, insertItems(first, min(rows, first+500_000)))
 	}
@@ -49,10 +50,10 @@ func insertItems(first, end int) string {
 	return fmt.Sprintf("INSERT INTO items SELECT n, 'the note of row ' || n FROM generate_series(%d, %d) n", first, end-1)
 }
 
-// counted waits for a number of records, and returns their count and the most memory of the process so far.
+// counted waits for a number of records, and returns their count, rounded up to thousands, and the most memory of the process so far.
 func (c capture) counted(least int) (total int, peak int64) {
 	require.Eventually(c.t, func() bool {
-		_, err := fmt.Sscan(c.database.Must(c.t, "SELECT coalesce(max(total), 0) FROM sums")[0], &total)
+		_, err := fmt.Sscan(c.database.Must(c.t, "SELECT 1000 * count(*) FROM seen")[0], &total)
 		return err == nil && total >= least
 	}, 10*patience, 250*time.Millisecond)
 	peak = launch.PeakMemory(c.Nodes[0].PID())
@@ -72,9 +73,9 @@ func TestATransactionOfFiveMillionRowsPassesThroughAKill(t *testing.T) {
 	require.Less(t, peak, most)
 	require.NoError(t, c.Nodes[0].Kill())
 	require.NoError(t, c.Nodes[0].Start())
-	c.database.Must(t, insertItems(1+rows, 2+rows))
-	total, peak = c.counted(rows + 2)
-	require.Equal(t, rows+2, total)
+	total, peak = c.counted(rows + 1)
+	require.Equal(t, rows+1000, total)
+	require.Equal(t, []string{"1"}, c.database.Must(t, "SELECT count(DISTINCT place - id) FROM seen WHERE id > 0"), "the offsets are the same after the kill")
 	require.Less(t, peak, most)
 }
 
