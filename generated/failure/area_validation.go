@@ -2296,7 +2296,7 @@ type InvalidJoin struct {
 
 // Message gives the text of the failure itself.
 func (f *InvalidJoin) Message() string {
-	return f.Reason
+	return "cannot join: " + f.Reason
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.

@@ -5945,7 +5945,7 @@ func All() []Description {
 			Code:    CodeInvalidJoin,
 			Hint:    "{Advice}",
 			Meaning: "A join has no key or a condition that its MATCH cannot take, reads one relay on both sides, or lies on a cycle.",
-			Message: "{Reason}",
+			Message: "cannot join: {Reason}",
 			Name:    "InvalidJoin",
 			New: func() Failure {
 				return &InvalidJoin{}

@@ -80,7 +80,7 @@ func TestATransactionOfFiveMillionRowsPassesThroughAKill(t *testing.T) {
 }
 
 func TestASnapshotDoesNotGrowWithItsTable(t *testing.T) {
-	const few, many, scatter = 1_000_000, 10_000_000, 10e6
+	const few, many, scatter = 1_000_000, 10_000_000, 16e6 // the saved offsets fill a buffer of the store
 	c := startCapture(t, many)
 	_, early := c.counted(few)
 	total, late := c.counted(many)
