@@ -51,6 +51,7 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	queries.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsPrimary
 	queries.RuntimeParams["search_path"], queries.RuntimeParams["statement_timeout"] = "pg_catalog", "0"
 	replication := queries.Copy()
+	replication.DialFunc = dialGathering(queries.DialFunc)
 	replication.RuntimeParams["replication"] = "database"
 	if config.Ownership != nil {
 		replication.RuntimeParams["application_name"] = fmt.Sprintf("nervix %x", xxh3.HashString128(config.Ownership.ID()).Bytes())

@@ -22,9 +22,6 @@ const (
 	// streamBytes is the buffer of a stream, unless one message is larger. PostgreSQL sends none above largestMessage.
 	streamBytes    = 256 << 10
 	largestMessage = 1<<30 + 64
-	// The server writes each message alone. A reader that has got less than shortRead lets them gather for readPause.
-	shortRead = 16 << 10
-	readPause = time.Millisecond
 )
 
 func malformed() error {
@@ -34,17 +31,17 @@ func malformed() error {
 // stream is a replication connection that has started. One goroutine reads it, and any may confirm.
 type stream struct {
 	conn    net.Conn
+	socket  *gathering
 	timeout time.Duration
 	// unread lies in buffer, and needed is the size of the message that it begins with.
 	buffer, unread []byte
 	needed         int
-	paused         time.Time
 	writing        sync.Mutex
 }
 
 // startStream owns the connection. It reads many messages at a time, and leaves them where they lie.
 func startStream(ctx context.Context, conn net.Conn, slot, publication string, position uint64, timeout time.Duration) (*stream, error) {
-	s := &stream{conn: conn, timeout: timeout}
+	s := &stream{conn: conn, socket: socketOf(conn), timeout: timeout}
 	command := "START_REPLICATION SLOT " + quote(slot) + " LOGICAL " + lsnText(position) +
 		" (proto_version '1', publication_names '" + strings.ReplaceAll(quote(publication), "'", "''") + "')"
 	err := s.send('Q', append([]byte(command), 0))
@@ -86,7 +83,7 @@ func (s *stream) next() (tag byte, body []byte, _ error) {
 	return tag, body, nil
 }
 
-// fill reads once. It fails with os.ErrDeadlineExceeded at the deadline, and when the context ends.
+// fill reads what has come. It fails with os.ErrDeadlineExceeded at the deadline, and when the context ends.
 func (s *stream) fill(ctx context.Context, deadline time.Time) error {
 	if size := max(s.needed, streamBytes); size > len(s.buffer) || size < len(s.buffer)/4 && s.needed > 5 {
 		s.buffer = make([]byte, size)
@@ -95,18 +92,17 @@ func (s *stream) fill(ctx context.Context, deadline time.Time) error {
 		copy(s.buffer, s.unread)
 	}
 	s.unread = s.buffer[:len(s.unread)]
-	if pause := time.Until(s.paused); pause > 0 && time.Until(deadline) > 2*readPause {
-		time.Sleep(pause)
-	}
+	s.socket.patient = time.Until(deadline) > 2*readPause
 	if err := s.conn.SetReadDeadline(deadline); err != nil {
 		return err
 	}
 	// If this strikes late, it only ends the next read early.
 	defer context.AfterFunc(ctx, func() { _ = s.conn.SetReadDeadline(time.Unix(1, 0)) })()
 	n, err := s.conn.Read(s.buffer[len(s.unread):])
-	if s.unread = s.buffer[:len(s.unread)+n]; n > 0 && n < shortRead {
-		s.paused = time.Now().Add(readPause)
+	for more := 0; err == nil && len(s.socket.unread) > 0 && len(s.unread)+n < len(s.buffer); n += more {
+		more, err = s.conn.Read(s.buffer[len(s.unread)+n:])
 	}
+	s.unread = s.buffer[:len(s.unread)+n]
 	switch {
 	case n > 0:
 		return nil
