@@ -87,10 +87,14 @@ func (b *builder) codecSink(path string, tree nspl.ICodecSinkContext) model.Sink
 type codecSinks part
 
 func (b codecSinks) VisitKafkaSink(sink nspl.IKafkaSinkContext) model.Sink {
-	return &model.KafkaSink{
+	result := &model.KafkaSink{
 		Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.build.external(join(b.path, "topic"), sink.ExternalName()),
 		Mode: b.build.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
 	}
+	if once := sink.ExactlyOnce(); once != nil {
+		result.Positions = new(b.build.external(join(b.path, "positions"), once.ExternalName()))
+	}
+	return result
 }
 
 func (b codecSinks) VisitNatsSink(sink nspl.INatsSinkContext) model.Sink {

@@ -156,21 +156,40 @@ func (b sources) VisitRedisStreamSource(source nspl.IRedisStreamSourceContext) m
 }
 
 func (b sources) VisitPostgresSource(source nspl.IPostgresSourceContext) model.Source {
-	result := &model.PostgresSource{
+	return &model.PostgresSource{
 		Client:      b.build.folded(join(b.path, "client"), source.ClientRef()),
 		Publication: b.build.external(join(b.path, "publication"), source.ExternalName(0)), Slot: b.build.external(join(b.path, "slot"), source.ExternalName(1)),
-		WithoutSnapshot: b.build.flag(join(b.path, "without_snapshot"), source.SNAPSHOT()),
+		WithoutSnapshot: b.build.flag(join(b.path, "without_snapshot"), source.SNAPSHOT()), Mode: b.acknowledging(source.QueueMode()),
 	}
-	switch path, mode := join(b.path, "mode"), source.QueueMode(); {
-	case mode == nil:
-		result.Mode = b.build.sourceMode(path, nil)
-	case mode.AckParallel() == nil:
-		result.Mode = b.build.ackSequential(path, mode.AckSequential())
-	default:
-		b.build.mark(path, mode)
-		result.Mode = logModes{b.build, path}.VisitAckParallel(mode.AckParallel())
+}
+
+func (b sources) VisitFilesSource(source nspl.IFilesSourceContext) model.Source {
+	place := source.ObjectPlace()
+	result := &model.FileSource{Location: *b.build.optionalText(join(b.path, "location"), place.QUOTED()), Mode: b.acknowledging(source.QueueMode())}
+	result.Storage, result.Client = b.build.objectStorage(b.path, place)
+	if match := source.FileMatch(); match != nil {
+		result.Match = b.build.optionalText(join(b.path, "match"), match.QUOTED())
+	}
+	if every := source.ListEvery(); every != nil {
+		result.Every = new(b.build.duration(join(b.path, "every"), every.Duration()))
+	}
+	if order := source.TimeOrder(); order != nil {
+		result.InTimeOrder = b.build.flag(join(b.path, "in_time_order"), order.ORDER())
 	}
 	return result
+}
+
+// acknowledging builds the mode of a source that has only the ACK modes.
+func (b sources) acknowledging(mode nspl.IQueueModeContext) model.SourceMode {
+	path := join(b.path, "mode")
+	switch {
+	case mode == nil:
+		return b.build.sourceMode(path, nil)
+	case mode.AckParallel() == nil:
+		return b.build.ackSequential(path, mode.AckSequential())
+	}
+	b.build.mark(path, mode)
+	return logModes{b.build, path}.VisitAckParallel(mode.AckParallel())
 }
 
 func (b *builder) payloadField(path string, tree nspl.IPayloadFieldContext) string {

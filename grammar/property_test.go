@@ -110,6 +110,8 @@ func expressSource(m *model.Ingestor) {
 		expressMode(source.Mode, true)
 	case *model.RedisStreamSource:
 		expressMode(source.Mode, true)
+	case *model.FileSource:
+		expressMode(source.Mode, true)
 	case *model.PostgresSource:
 		expressMode(source.Mode, true)
 	case *model.KafkaSource:

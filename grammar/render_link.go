@@ -80,6 +80,18 @@ func (r renderer) VisitPostgresSource(s *model.PostgresSource) string {
 		when(s.WithoutSnapshot, " WITHOUT SNAPSHOT") + " MODE " + model.VisitSourceMode(s.Mode, r)
 }
 
+// VisitFileSource renders FROM FILES.
+func (r renderer) VisitFileSource(s *model.FileSource) string {
+	text := "FILES ON " + s.Storage.String() + " " + s.Client + " LOCATION " + quote(s.Location)
+	if s.Match != nil {
+		text += " MATCH " + quote(*s.Match)
+	}
+	if s.Every != nil {
+		text += " EVERY " + s.Every.Text
+	}
+	return text + when(s.InTimeOrder, " IN TIME ORDER") + " MODE " + model.VisitSourceMode(s.Mode, r)
+}
+
 // VisitRedisStreamSink renders TO REDIS STREAM.
 func (r renderer) VisitRedisStreamSink(s *model.RedisStreamSink) string {
 	text := "REDIS STREAM " + s.Client + " KEY " + external(s.Stream) + " FIELD " + external(s.Field)
@@ -155,7 +167,11 @@ func (r renderer) VisitClientSource(s *model.ClientSource) string {
 
 // VisitKafkaSink renders TO KAFKA.
 func (r renderer) VisitKafkaSink(s *model.KafkaSink) string {
-	return "KAFKA " + s.Client + " TOPIC " + external(s.Topic) + " MODE " + model.VisitSinkMode(s.Mode, r)
+	text := "KAFKA " + s.Client + " TOPIC " + external(s.Topic)
+	if s.Positions != nil {
+		text += " EXACTLY ONCE USING TOPIC " + external(*s.Positions)
+	}
+	return text + " MODE " + model.VisitSinkMode(s.Mode, r)
 }
 
 // VisitNatsSink renders TO NATS; confirming modes publish through JetStream.

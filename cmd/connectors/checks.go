@@ -47,6 +47,7 @@ func (checks) HTTPSource() connector.Check       { return web.CheckPoll }
 func (checks) HTTPSink() connector.Check         { return web.CheckSink }
 func (checks) WebsocketsSource() connector.Check { return web.CheckSocket }
 func (checks) IcebergSink() connector.Check      { return lake.CheckIceberg }
+func (checks) FileSource() connector.Check       { return lake.CheckObjects }
 func (checks) ParquetSink() connector.Check      { return lake.CheckObjects }
 func (checks) LinesSink() connector.Check        { return lake.CheckObjects }
 func (checks) KafkaSource() connector.Check      { return kafka.CheckSource }

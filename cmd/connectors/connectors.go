@@ -41,6 +41,8 @@ func (connectors) IcebergSink() connector.SinkOpener   { return lake.OpenIceberg
 func (c connectors) ParquetSink() connector.SinkOpener { return c.folders.OpenParquet }
 func (c connectors) LinesSink() connector.SinkOpener   { return c.folders.OpenLines }
 
+func (connectors) FileSource() connector.SourceOpener { return nil }
+
 func (connectors) HTTPSource() connector.SourceOpener       { return web.OpenPoll }
 func (connectors) HTTPSink() connector.SinkOpener           { return web.OpenSink }
 func (connectors) WebsocketsSource() connector.SourceOpener { return web.OpenSocket }

@@ -224,7 +224,7 @@ func committedTable(graph *registry.Graph, m *model.Join) (warnings []error) {
 
 func seesBacklog(source model.Source) bool {
 	switch source.(type) {
-	case *model.KafkaSource, *model.JetStreamSource, *model.RedisStreamSource, *model.PostgresSource:
+	case *model.KafkaSource, *model.JetStreamSource, *model.RedisStreamSource, *model.PostgresSource, *model.FileSource:
 		return true
 	}
 	return false

@@ -51,8 +51,10 @@ func (t *tables) encodings(m *model.Codec, to *revision.Codec) {
 	}
 }
 
-func textWire(m *model.WireText) *revision.TextWire {
+func textWire(m *model.WireText) revision.CodecWire {
 	switch m.Format {
+	case model.TextFormatParquet:
+		return &revision.ParquetWire{}
 	case model.TextFormatText:
 		return &revision.TextWire{Format: revision.TextFormatText}
 	case model.TextFormatForm:

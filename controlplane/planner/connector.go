@@ -67,7 +67,11 @@ func (l connectorLowering) KafkaSource(m *model.KafkaSource) *revision.KafkaSour
 }
 
 func (l connectorLowering) KafkaSink(m *model.KafkaSink) *revision.KafkaSink {
-	return &revision.KafkaSink{Client: l.client(m.Client), Topic: m.Topic}
+	lowered := &revision.KafkaSink{Client: l.client(m.Client), Topic: m.Topic}
+	if m.Positions != nil {
+		lowered.Positions = *m.Positions
+	}
+	return lowered
 }
 
 func (l connectorLowering) MQTTSource(m *model.MQTTSource) *revision.MQTTSource {
@@ -96,6 +100,17 @@ func (l connectorLowering) NatsSink(m *model.NatsSink) *revision.NatsSink {
 
 func (l connectorLowering) PostgresSource(m *model.PostgresSource) *revision.PostgresSource {
 	return &revision.PostgresSource{Client: l.client(m.Client), Publication: m.Publication, Slot: m.Slot, WithoutSnapshot: m.WithoutSnapshot}
+}
+
+func (l connectorLowering) FileSource(m *model.FileSource) *revision.FileSource {
+	lowered := &revision.FileSource{Client: l.client(m.Client), Location: m.Location, InTimeOrder: m.InTimeOrder}
+	if m.Match != nil {
+		lowered.Match = *m.Match
+	}
+	if m.Every != nil {
+		lowered.Every = m.Every.Nanoseconds
+	}
+	return lowered
 }
 
 func (l connectorLowering) PrometheusSource(m *model.PrometheusSource) *revision.PrometheusSource {

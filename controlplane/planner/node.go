@@ -75,7 +75,9 @@ func (l nodeLowering) VisitGenerator(m *contract.Generator) {
 
 func (l nodeLowering) VisitEmitter(m *contract.Emitter) {
 	l.lowered.GateRelays = l.gates(m.Inputs)
-	l.lowered.Plan = l.emitter(m)
+	plan := l.emitter(m)
+	plan.Identifies = contract.Identifies(m.Model)
+	l.lowered.Plan = plan
 }
 
 func (l nodeLowering) within(branch *contract.Branch) {

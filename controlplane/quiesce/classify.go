@@ -168,13 +168,17 @@ func (r *Result) compare(key model.Key, before, after model.Model) {
 }
 
 // EndsOffsets reports whether an ingestor loses its place in a topic: the offsets that its domain keeps no longer count, or
-// take the place of those of its group. The same goes for the cursor of a poll, and for the place in a slot. after is nil for a model that is dropped.
+// take the place of those of its group. The same goes for the cursor of a poll, the place in a slot, and the files that were read.
+// after is nil for a model that is dropped.
 func EndsOffsets(before, after model.Model) bool {
 	if from, to := sourceOf[model.HTTPSource](before), sourceOf[model.HTTPSource](after); from != nil && from.Cursor != nil {
 		return to == nil || to.Cursor == nil || to.Client != from.Client || to.Cursor.Parameter != from.Cursor.Parameter
 	}
 	if from, to := sourceOf[model.PostgresSource](before), sourceOf[model.PostgresSource](after); from != nil {
 		return to == nil || to.Slot != from.Slot
+	}
+	if from, to := sourceOf[model.FileSource](before), sourceOf[model.FileSource](after); from != nil {
+		return to == nil || to.Storage != from.Storage || to.Location != from.Location
 	}
 	from, to := sourceOf[model.KafkaSource](before), sourceOf[model.KafkaSource](after)
 	if from == nil || to == nil || !shareTopic(from, to) {

@@ -19,7 +19,7 @@ func Saves(m model.Model) bool {
 			return source.Cursor != nil
 		case *model.KafkaSource:
 			return source.ConsumerGroup == nil
-		case *model.PostgresSource:
+		case *model.PostgresSource, *model.FileSource:
 			return true
 		}
 	case *model.LookupJoin:

@@ -488,6 +488,8 @@ func modelSource(v model.Source, path string, visit func(Number)) {
 		modelRedisStreamSource(v, path, visit)
 	case *model.PostgresSource:
 		modelPostgresSource(v, path, visit)
+	case *model.FileSource:
+		modelFileSource(v, path, visit)
 	}
 }
 
@@ -800,6 +802,14 @@ func modelRedisStreamSource(v *model.RedisStreamSource, path string, visit func(
 
 // modelPostgresSource visits the numbers in field order; their paths begin with path.
 func modelPostgresSource(v *model.PostgresSource, path string, visit func(Number)) {
+	modelSourceMode(v.Mode, path+"mode.", visit)
+}
+
+// modelFileSource visits the numbers in field order; their paths begin with path.
+func modelFileSource(v *model.FileSource, path string, visit func(Number)) {
+	if v.Every != nil {
+		modelDuration(v.Every, path+"every.", visit)
+	}
 	modelSourceMode(v.Mode, path+"mode.", visit)
 }
 

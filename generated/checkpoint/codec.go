@@ -88,6 +88,9 @@ func (v *Header) WireSize() canonical.Size {
 	if v.Rewound {
 		size = canonical.Reach(size, canonical.SizeOf(5, 0))
 	}
+	if v.Restored {
+		size = canonical.Reach(size, canonical.SizeOf(5, 0))
+	}
 	return size
 }
 

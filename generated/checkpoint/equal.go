@@ -94,7 +94,8 @@ func (a *Header) Equal(b *Header) bool {
 		a.Reign == b.Reign &&
 		a.Write == b.Write &&
 		a.Doubted == b.Doubted &&
-		a.Rewound == b.Rewound
+		a.Rewound == b.Rewound &&
+		a.Restored == b.Restored
 }
 
 // Equal compares all fields deeply.

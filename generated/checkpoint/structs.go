@@ -114,6 +114,9 @@ type Header struct {
 	// Rewound: Steps behind this one may have seen later results, so its outbox begins a new log. It
 	// ends with the next whole write.
 	Rewound bool
+	// Restored: It comes from an archive, and sinks may have seen later results. Its outbox begins a
+	// new log, but the stored results keep their positions. It ends likewise.
+	Restored bool
 }
 
 // Section: Changes of a state: first entries go, then rows come.

@@ -172,6 +172,7 @@ func HeaderToWire(e *canonical.Encoder, v *Header) {
 	e.Uint64(24, v.Write)
 	e.Bool(256, v.Doubted)
 	e.Bool(257, v.Rewound)
+	e.Bool(258, v.Restored)
 }
 
 // HeaderFromWire reads the wire form of the record.
@@ -183,6 +184,7 @@ func HeaderFromWire(d *canonical.Decoder, v *Header) {
 	v.Write = d.Uint64(24)
 	v.Doubted = d.Bool(256)
 	v.Rewound = d.Bool(257)
+	v.Restored = d.Bool(258)
 }
 
 // SectionToWire fills the wire form of the record.

@@ -190,6 +190,16 @@ var (
 			{Name: "timestamp", Type: datatype.Type{Kind: datatype.KindDatetime}, Nullable: false},
 		},
 	}
+	fileSource = Source{
+		Name: "FILES", Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Entities: []statement.Entity{statement.EntityFiles},
+		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
+		Quiesce:  []Quiesce{QuiesceSuspend},
+		Metadata: []revision.Field{
+			{Name: "path", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
+			{Name: "line", Type: datatype.Type{Kind: datatype.KindI64}, Nullable: false},
+		},
+	}
 	pulsarSource = Source{
 		Name: "PULSAR", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityPulsarTopic},
@@ -381,7 +391,7 @@ var (
 // Sources lists what every source offers, in the order of the spec. The list is new, its entries are
 // shared.
 func Sources() []*Source {
-	return []*Source{&hTTPSource, &prometheusSource, &kafkaSource, &postgresSource, &pulsarSource, &rabbitMQSource, &sQSSource, &redisSource, &redisStreamSource, &jetStreamSource, &natsSource, &mQTTSource, &zeroMQSource, &endpointSource, &websocketsSource, &syslogSource, &clientSource}
+	return []*Source{&hTTPSource, &prometheusSource, &kafkaSource, &postgresSource, &fileSource, &pulsarSource, &rabbitMQSource, &sQSSource, &redisSource, &redisStreamSource, &jetStreamSource, &natsSource, &mQTTSource, &zeroMQSource, &endpointSource, &websocketsSource, &syslogSource, &clientSource}
 }
 
 // Sinks lists what every sink offers, in the order of the spec. The list is new, its entries are
@@ -414,6 +424,7 @@ type SourceLowering interface {
 	PrometheusSource(*model.PrometheusSource) *revision.PrometheusSource
 	KafkaSource(*model.KafkaSource) *revision.KafkaSource
 	PostgresSource(*model.PostgresSource) *revision.PostgresSource
+	FileSource(*model.FileSource) *revision.FileSource
 	PulsarSource(*model.PulsarSource) *revision.PulsarSource
 	RabbitMQSource(*model.RabbitMQSource) *revision.RabbitMQSource
 	SQSSource(*model.SQSSource) *revision.SQSSource
@@ -440,6 +451,8 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 		return lowering.KafkaSource(m)
 	case *model.PostgresSource:
 		return lowering.PostgresSource(m)
+	case *model.FileSource:
+		return lowering.FileSource(m)
 	case *model.PulsarSource:
 		return lowering.PulsarSource(m)
 	case *model.RabbitMQSource:
@@ -587,6 +600,14 @@ func (sources) VisitPostgresSource(m *model.PostgresSource) *SourceUse {
 	return use
 }
 
+// VisitFileSource describes a source.
+func (sources) VisitFileSource(m *model.FileSource) *SourceUse {
+	use := &SourceUse{Source: &fileSource, Durable: true}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: among(int(m.Storage), model.ClientTypeS3, model.ClientTypeGcs, model.ClientTypeAzureBlob, model.ClientTypeFolder)})
+	use.Moded, use.Mode = true, m.Mode
+	return use
+}
+
 // VisitPulsarSource describes a source.
 func (sources) VisitPulsarSource(m *model.PulsarSource) *SourceUse {
 	use := &SourceUse{Source: &pulsarSource, Durable: true}
@@ -717,6 +738,9 @@ func (sinks) VisitKafkaSink(m *model.KafkaSink) *SinkUse {
 	use := &SinkUse{Sink: &kafkaSink}
 	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeKafka})
 	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: m.Topic})
+	if m.Positions != nil {
+		use.Externals = append(use.Externals, External{Path: "positions", Clause: "EXACTLY ONCE USING TOPIC", Name: *m.Positions})
+	}
 	use.Moded, use.Mode = true, m.Mode
 	return use
 }

@@ -13,6 +13,7 @@ const (
 	Clickhouse  = "CLICKHOUSE"
 	Client      = "CLIENT"
 	Endpoint    = "ENDPOINT"
+	File        = "FILES"
 	HTTP        = "HTTP"
 	Iceberg     = "ICEBERG"
 	JetStream   = "NATS JETSTREAM"
@@ -112,6 +113,7 @@ type Set[ForSource, ForSink any] interface {
 	PrometheusSource() ForSource
 	KafkaSource() ForSource
 	PostgresSource() ForSource
+	FileSource() ForSource
 	PulsarSource() ForSource
 	RabbitMQSource() ForSource
 	SQSSource() ForSource
@@ -153,6 +155,7 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	source(&prometheusSource, set.PrometheusSource())
 	source(&kafkaSource, set.KafkaSource())
 	source(&postgresSource, set.PostgresSource())
+	source(&fileSource, set.FileSource())
 	source(&pulsarSource, set.PulsarSource())
 	source(&rabbitMQSource, set.RabbitMQSource())
 	source(&sQSSource, set.SQSSource())
@@ -239,6 +242,17 @@ var postgresSource = Source{
 // VisitPostgresSource describes a source.
 func (uses) VisitPostgresSource(p *revision.PostgresSource) SourceUse {
 	return SourceUse{Source: &postgresSource, Client: &p.Client, OwnsOffsets: true}
+}
+
+var fileSource = Source{
+	Name: "FILES", Headers: false, Caseless: false, Instanced: false, Backlog: false,
+	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
+	Quiesce: []string{"SUSPEND"},
+}
+
+// VisitFileSource describes a source.
+func (uses) VisitFileSource(p *revision.FileSource) SourceUse {
+	return SourceUse{Source: &fileSource, Client: &p.Client, OwnsOffsets: true}
 }
 
 var pulsarSource = Source{

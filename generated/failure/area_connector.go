@@ -1227,7 +1227,7 @@ func (f *RowRefused) WithCause(cause error) *RowRefused {
 	return f
 }
 
-// UnfitLocation reports: an emitter cannot write files at the place that it names.
+// UnfitLocation reports: files cannot be written or listed at the place that a step names.
 //
 // Code unfit_location, class External.
 type UnfitLocation struct {
@@ -2327,6 +2327,175 @@ func (f *CaptureInterrupted) Is(target error) bool {
 
 // WithCause records what led to the failure and gives the failure back.
 func (f *CaptureInterrupted) WithCause(cause error) *CaptureInterrupted {
+	f.cause = cause
+	return f
+}
+
+// DamagedFile reports: a file of FROM FILES is damaged, or is not what the codec reads. It counts
+// as finished.
+//
+// Code damaged_file, class Row.
+type DamagedFile struct {
+	Path    string
+	Records uint64
+	cause   error
+}
+
+// Message gives the text of the failure itself.
+func (f *DamagedFile) Message() string {
+	return "file '" + f.Path + "' cannot be read beyond its first " + strconv.FormatUint(f.Records, 10) + " records"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *DamagedFile) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives damaged_file.
+func (f *DamagedFile) Code() Code {
+	return CodeDamagedFile
+}
+
+// Class gives Row.
+func (f *DamagedFile) Class() Class {
+	return ClassRow
+}
+
+// Hint advises what to do.
+func (f *DamagedFile) Hint() string {
+	return "mend or replace it; the new version is then read from its beginning"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *DamagedFile) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+		{"Records", strconv.FormatUint(f.Records, 10)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *DamagedFile) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *DamagedFile) Is(target error) bool {
+	return target == CodeDamagedFile || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *DamagedFile) WithCause(cause error) *DamagedFile {
+	f.cause = cause
+	return f
+}
+
+// TooManyFiles reports: FROM FILES keeps a digest of each file that it has read and still finds.
+//
+// Code too_many_files, class Limit.
+type TooManyFiles struct {
+	Limit uint64
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *TooManyFiles) Message() string {
+	return "the ingestor cannot remember more than " + strconv.FormatUint(f.Limit, 10) + " files, and waits"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *TooManyFiles) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives too_many_files.
+func (f *TooManyFiles) Code() Code {
+	return CodeTooManyFiles
+}
+
+// Class gives Limit.
+func (f *TooManyFiles) Class() Class {
+	return ClassLimit
+}
+
+// Hint advises what to do.
+func (f *TooManyFiles) Hint() string {
+	return "move files that were read out of LOCATION, or narrow MATCH; they are forgotten a day later"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *TooManyFiles) Fields() []Field {
+	return []Field{
+		{"Limit", strconv.FormatUint(f.Limit, 10)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *TooManyFiles) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *TooManyFiles) Is(target error) bool {
+	return target == CodeTooManyFiles || target == ClassLimit
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *TooManyFiles) WithCause(cause error) *TooManyFiles {
+	f.cause = cause
+	return f
+}
+
+// EmitterFenced reports: an emitter with EXACTLY ONCE goes on as soon as the cluster confirms
+// that it is the owner.
+//
+// Code emitter_fenced, class External.
+type EmitterFenced struct {
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *EmitterFenced) Message() string {
+	return "Kafka has ended the transactions of this emitter, because they took too long or another node writes for it"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *EmitterFenced) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives emitter_fenced.
+func (f *EmitterFenced) Code() Code {
+	return CodeEmitterFenced
+}
+
+// Class gives External.
+func (f *EmitterFenced) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *EmitterFenced) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *EmitterFenced) Fields() []Field {
+	return nil
+}
+
+// Unwrap gives the cause, or nil.
+func (f *EmitterFenced) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *EmitterFenced) Is(target error) bool {
+	return target == CodeEmitterFenced || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *EmitterFenced) WithCause(cause error) *EmitterFenced {
 	f.cause = cause
 	return f
 }

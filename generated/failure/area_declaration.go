@@ -1281,6 +1281,82 @@ func (f *UnpausedSource) Locate(place Place) {
 	f.Place = place
 }
 
+// UnpositionedRows reports: a warning: rows without a position can reach an emitter with row_id()
+// or EXACTLY ONCE, and may then be written twice.
+//
+// Code unpositioned_rows, class Validation.
+type UnpositionedRows struct {
+	Feature string
+	Reason  string
+	Advice  string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnpositionedRows) Message() string {
+	return f.Feature + " cannot tell when a row comes again, because " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnpositionedRows) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unpositioned_rows.
+func (f *UnpositionedRows) Code() Code {
+	return CodeUnpositionedRows
+}
+
+// Class gives Validation.
+func (f *UnpositionedRows) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *UnpositionedRows) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnpositionedRows) Fields() []Field {
+	return []Field{
+		{"Feature", f.Feature},
+		{"Reason", f.Reason},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnpositionedRows) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnpositionedRows) Is(target error) bool {
+	return target == CodeUnpositionedRows || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnpositionedRows) WithCause(cause error) *UnpositionedRows {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *UnpositionedRows) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *UnpositionedRows) Locate(place Place) {
+	f.Place = place
+}
+
 // NarrowSource reports: a warning: a source waits for each small commit or transaction before it
 // reads on.
 //

@@ -155,6 +155,9 @@ const (
 	CodeInvalidAnswers            Code = "invalid_answers"
 	CodeCaptureUnprepared         Code = "capture_unprepared"
 	CodeCaptureInterrupted        Code = "capture_interrupted"
+	CodeDamagedFile               Code = "damaged_file"
+	CodeTooManyFiles              Code = "too_many_files"
+	CodeEmitterFenced             Code = "emitter_fenced"
 
 	// Area consensus.
 	CodeNotConsensusLeader     Code = "not_consensus_leader"
@@ -193,6 +196,7 @@ const (
 	CodeUndatedSide            Code = "undated_side"
 	CodeIncompleteTable        Code = "incomplete_table"
 	CodeUnpausedSource         Code = "unpaused_source"
+	CodeUnpositionedRows       Code = "unpositioned_rows"
 	CodeNarrowSource           Code = "narrow_source"
 	CodeLateCommit             Code = "late_commit"
 	CodeUnfitClient            Code = "unfit_client"
@@ -1883,7 +1887,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassExternal,
 			Code:    CodeUnfitLocation,
-			Meaning: "An emitter cannot write files at the place that it names.",
+			Meaning: "Files cannot be written or listed at the place that a step names.",
 			Message: "LOCATION '{Location}' {Reason}",
 			Name:    "UnfitLocation",
 			New: func() Failure {
@@ -2087,6 +2091,41 @@ func All() []Description {
 			Name:    "CaptureInterrupted",
 			New: func() Failure {
 				return &CaptureInterrupted{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassRow,
+			Code:    CodeDamagedFile,
+			Hint:    "mend or replace it; the new version is then read from its beginning",
+			Meaning: "A file of FROM FILES is damaged, or is not what the codec reads. It counts as finished.",
+			Message: "file '{Path}' cannot be read beyond its first {Records} records",
+			Name:    "DamagedFile",
+			New: func() Failure {
+				return &DamagedFile{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassLimit,
+			Code:    CodeTooManyFiles,
+			Hint:    "move files that were read out of LOCATION, or narrow MATCH; they are forgotten a day later",
+			Meaning: "FROM FILES keeps a digest of each file that it has read and still finds.",
+			Message: "the ingestor cannot remember more than {Limit} files, and waits",
+			Name:    "TooManyFiles",
+			New: func() Failure {
+				return &TooManyFiles{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeEmitterFenced,
+			Meaning: "An emitter with EXACTLY ONCE goes on as soon as the cluster confirms that it is the owner.",
+			Message: "Kafka has ended the transactions of this emitter, because they took too long or another node writes for it",
+			Name:    "EmitterFenced",
+			New: func() Failure {
+				return &EmitterFenced{}
 			},
 		},
 		{
@@ -2480,6 +2519,18 @@ func All() []Description {
 			Name:    "UnpausedSource",
 			New: func() Failure {
 				return &UnpausedSource{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeUnpositionedRows,
+			Hint:    "{Advice}",
+			Meaning: "A warning: rows without a position can reach an emitter with row_id() or EXACTLY ONCE, and may then be written twice.",
+			Message: "{Feature} cannot tell when a row comes again, because {Reason}",
+			Name:    "UnpositionedRows",
+			New: func() Failure {
+				return &UnpositionedRows{}
 			},
 		},
 		{

@@ -248,6 +248,9 @@ const (
 	ListMean
 	// Slice: so many elements from an index counted from 0, as far as they exist.
 	Slice
+	// RowID: in an emitter, 32 hexadecimal digits that are the same whenever the row comes again, and
+	// that no other row has. A row without a position gets random ones.
+	RowID
 	// JSONValue: written JSON_VALUE(doc, '$.a.b' AS I64). The value at a path; null where it is
 	// missing or null. A value of another type fails the row, and so does a text that is no JSON.
 	JSONValue
@@ -2472,6 +2475,22 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
+		Contexts: ContextEmitterSet | ContextHeaderArgument | ContextRequestPart | ContextValues,
+		Group:    "context_and_identity",
+		ID:       RowID,
+		Name:     "row_id",
+		Null:     NullNever,
+		Signatures: []Signature{
+			{
+				Result:     Result{Kind: datatype.KindString},
+				Text:       "() -> STRING",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Volatile,
+	},
+	{
 		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextPartition | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextRankingKey | ContextFunctionBody | ContextJoinRight | ContextJoinCondition | ContextJoinDelete | ContextJoinSet | ContextJoinWhere | ContextLatestDelete | ContextLookupKey,
 		Group:    "json",
 		ID:       JSONValue,
@@ -3354,6 +3373,7 @@ var scalarNames = map[string]ID{
 	"reverse":           Reverse,
 	"right":             Right,
 	"round":             Round,
+	"row_id":            RowID,
 	"rpad":              RPad,
 	"rtrim":             RTrim,
 	"sha256":            SHA256,

@@ -170,6 +170,9 @@ type Engine[C any] interface {
 	ListMean(arguments []C) (C, error)
 	// Slice: so many elements from an index counted from 0, as far as they exist.
 	Slice(arguments []C) (C, error)
+	// RowID: in an emitter, 32 hexadecimal digits that are the same whenever the row comes again, and
+	// that no other row has. A row without a position gets random ones.
+	RowID(arguments []C) (C, error)
 	// Trunc: the number without its fraction; integers unchanged.
 	Trunc(arguments []C) (C, error)
 	// Sign: -1, 0 or 1; fails for NaN.
@@ -456,6 +459,9 @@ func Call[C any](engine Engine[C], id ID, arguments []C) (result C, known bool, 
 		return result, true, err
 	case Slice:
 		result, err = engine.Slice(arguments)
+		return result, true, err
+	case RowID:
+		result, err = engine.RowID(arguments)
 		return result, true, err
 	case Trunc:
 		result, err = engine.Trunc(arguments)

@@ -1135,9 +1135,19 @@ func (v *ClientFrame) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *StatePiece) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 4)
+	if v.Restored {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *StatePiece) Encode() ([]byte, error) {
-	e := canonical.NewEncoder("StatePiece", canonical.SizeOf(2, 4))
+	e := canonical.NewEncoder("StatePiece", v.WireSize())
 	StatePieceToWire(e, v)
 	return e.Finish()
 }

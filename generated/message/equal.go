@@ -952,7 +952,8 @@ func (a *StatePiece) Equal(b *StatePiece) bool {
 		a.Offset == b.Offset &&
 		equalMessageChunkLists(a.Sections, b.Sections) &&
 		a.More == b.More &&
-		a.Rewound == b.Rewound
+		a.Rewound == b.Rewound &&
+		a.Restored == b.Restored
 }
 
 // Equal compares all fields deeply.

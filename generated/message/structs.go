@@ -1013,6 +1013,8 @@ type StatePiece struct {
 	More bool
 	// Rewound: As in checkpoint.Header.
 	Rewound bool
+	// Restored: Likewise.
+	Restored bool
 }
 
 // StateWrite: Brings a replica a piece.

@@ -103,6 +103,24 @@ func (v *Readings) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *StatePiece) Unreleased() string {
+	if v.Restored {
+		return "StatePiece.Restored"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *StateWrite) Unreleased() string {
+	if name := v.Piece.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Activity) Unreleased() string {
 	if v.Awaiting != 0 {
 		return "Activity.Awaiting"

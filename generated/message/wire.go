@@ -1807,6 +1807,7 @@ func StatePieceToWire(e *canonical.Encoder, v *StatePiece) {
 	}
 	e.Bool(64, v.More)
 	e.Bool(65, v.Rewound)
+	e.Bool(66, v.Restored)
 }
 
 // StatePieceFromWire reads the wire form of the record.
@@ -1830,6 +1831,7 @@ func StatePieceFromWire(d *canonical.Decoder, v *StatePiece) {
 	}
 	v.More = d.Bool(64)
 	v.Rewound = d.Bool(65)
+	v.Restored = d.Bool(66)
 }
 
 // StateWriteToWire fills the wire form of the record.
@@ -1839,7 +1841,7 @@ func StateWriteToWire(e *canonical.Encoder, v *StateWrite) {
 		e.Leave()
 	}
 	e.Uint64(0, v.Base)
-	if e.Enter("piece", 1, canonical.SizeOf(2, 4)) {
+	if e.Enter("piece", 1, v.Piece.WireSize()) {
 		StatePieceToWire(e, &v.Piece)
 		e.Leave()
 	}

@@ -1432,6 +1432,10 @@ func (v *KafkaSink) Clone() *KafkaSink {
 	}
 	c := *v
 	c.Mode = CloneSinkMode(v.Mode)
+	if v.Positions != nil {
+		copied := *v.Positions
+		c.Positions = &copied
+	}
 	return &c
 }
 
@@ -1904,6 +1908,21 @@ func (v *PostgresSource) Clone() *PostgresSource {
 		return nil
 	}
 	c := *v
+	c.Mode = CloneSourceMode(v.Mode)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *FileSource) Clone() *FileSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	if v.Match != nil {
+		copied := *v.Match
+		c.Match = &copied
+	}
+	c.Every = v.Every.Clone()
 	c.Mode = CloneSourceMode(v.Mode)
 	return &c
 }
@@ -2503,6 +2522,8 @@ func CloneSource(value Source) Source {
 	case *RedisStreamSource:
 		return v.Clone()
 	case *PostgresSource:
+		return v.Clone()
+	case *FileSource:
 		return v.Clone()
 	}
 	return nil

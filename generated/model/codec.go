@@ -267,6 +267,16 @@ func (v *Tensor) WireSize() canonical.Size {
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
+func (v *KafkaSink) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 3)
+	if v.Positions != nil {
+		size = canonical.Reach(size, canonical.SizeOf(1, 4))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
 func (v *Conflict) WireSize() canonical.Size {
 	size := canonical.SizeOf(1, 1)
 	if v.Newer != nil {

@@ -399,7 +399,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SinkAckParallel(), canonical.SizeOf(1, 2), model.SinkAckParallelToWire, model.SinkAckParallelFromWire, (*model.SinkAckParallel).Equal, (*model.SinkAckParallel).Clone))
 	})
 	t.Run("KafkaSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.KafkaSink(), canonical.SizeOf(0, 3), model.KafkaSinkToWire, model.KafkaSinkFromWire, (*model.KafkaSink).Equal, (*model.KafkaSink).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.KafkaSink(), canonical.SizeOf(1, 4), model.KafkaSinkToWire, model.KafkaSinkFromWire, (*model.KafkaSink).Equal, (*model.KafkaSink).Clone))
 	})
 	t.Run("NatsSink", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.NatsSink(), canonical.SizeOf(0, 3), model.NatsSinkToWire, model.NatsSinkFromWire, (*model.NatsSink).Equal, (*model.NatsSink).Clone))
@@ -532,6 +532,9 @@ func TestRoundTrip(t *testing.T) {
 	})
 	t.Run("PostgresSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.PostgresSource(), canonical.SizeOf(1, 4), model.PostgresSourceToWire, model.PostgresSourceFromWire, (*model.PostgresSource).Equal, (*model.PostgresSource).Clone))
+	})
+	t.Run("FileSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.FileSource(), canonical.SizeOf(1, 5), model.FileSourceToWire, model.FileSourceFromWire, (*model.FileSource).Equal, (*model.FileSource).Clone))
 	})
 	t.Run("PrometheusSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.PrometheusSource(), canonical.SizeOf(0, 3), model.PrometheusSourceToWire, model.PrometheusSourceFromWire, (*model.PrometheusSource).Equal, (*model.PrometheusSource).Clone))

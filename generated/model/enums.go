@@ -117,7 +117,7 @@ func ParseScriptLanguage(name string) (ScriptLanguage, bool) {
 	return 0, false
 }
 
-// TextFormat: Formats whose values are texts without types of their own.
+// TextFormat: Formats whose values are read as the types of a schema.
 type TextFormat uint8
 
 // Values of TextFormat.
@@ -128,20 +128,24 @@ const (
 	TextFormatText
 	// The fields of an HTML form.
 	TextFormatForm
+	// The columns of a file; only for FROM FILES.
+	TextFormatParquet
 )
 
 // textFormatTotal is the number of values of TextFormat.
-const textFormatTotal = 3
+const textFormatTotal = 4
 
 var textFormatNames = [textFormatTotal]string{
 	"CSV",
 	"TEXT",
 	"FORM",
+	"PARQUET",
 }
 var textFormatTexts = [textFormatTotal]string{
 	"CSV",
 	"TEXT",
 	"FORM",
+	"PARQUET",
 }
 
 // Valid tells whether v is a declared value.
@@ -1646,7 +1650,7 @@ func ParseIcebergStorage(name string) (IcebergStorage, bool) {
 	return 0, false
 }
 
-// ObjectStorage: Where an emitter puts its objects.
+// ObjectStorage: Where objects are kept.
 type ObjectStorage uint8
 
 // Values of ObjectStorage.

@@ -1236,7 +1236,8 @@ func (a *KafkaSink) Equal(b *KafkaSink) bool {
 	}
 	return a.Client == b.Client &&
 		a.Topic == b.Topic &&
-		EqualSinkMode(a.Mode, b.Mode)
+		EqualSinkMode(a.Mode, b.Mode) &&
+		(a.Positions == nil) == (b.Positions == nil) && (a.Positions == nil || *a.Positions == *b.Positions)
 }
 
 // Equal compares all fields deeply.
@@ -1688,6 +1689,20 @@ func (a *PostgresSource) Equal(b *PostgresSource) bool {
 		a.Publication == b.Publication &&
 		a.Slot == b.Slot &&
 		a.WithoutSnapshot == b.WithoutSnapshot &&
+		EqualSourceMode(a.Mode, b.Mode)
+}
+
+// Equal compares all fields deeply.
+func (a *FileSource) Equal(b *FileSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Storage == b.Storage &&
+		a.Client == b.Client &&
+		a.Location == b.Location &&
+		(a.Match == nil) == (b.Match == nil) && (a.Match == nil || *a.Match == *b.Match) &&
+		a.Every.Equal(b.Every) &&
+		a.InTimeOrder == b.InTimeOrder &&
 		EqualSourceMode(a.Mode, b.Mode)
 }
 
@@ -2387,6 +2402,9 @@ func EqualSource(a, b Source) bool {
 		return same && x.Equal(y)
 	case *PostgresSource:
 		y, same := b.(*PostgresSource)
+		return same && x.Equal(y)
+	case *FileSource:
+		y, same := b.(*FileSource)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "8b8db4efbedf20c4bd8d20bcfa1bd55ffb9f34276236e467e58ba7168af3232c"
+const Fingerprint = "ba82c24e47d01d4c9b1a36f07748d626e3f7e356ee0a595059f93a1f758e6ca6"

@@ -1017,6 +1017,17 @@ func (v *PostgresSource) references(path string, visit func(Reference)) {
 	}
 }
 
+func (v *FileSource) references(path string, visit func(Reference)) {
+	if v.Client != "" {
+		visit(Reference{
+			Kind: KindClient,
+			Name: v.Client,
+			Path: path + "client",
+			Role: "client",
+		})
+	}
+}
+
 func (v *PrometheusSource) references(path string, visit func(Reference)) {
 	if v.Client != "" {
 		visit(Reference{
@@ -1428,6 +1439,8 @@ func referencesSource(value Source, path string, visit func(Reference)) {
 	case *RedisStreamSource:
 		v.references(path, visit)
 	case *PostgresSource:
+		v.references(path, visit)
+	case *FileSource:
 		v.references(path, visit)
 	}
 }

@@ -284,7 +284,7 @@ type WireProtobuf struct {
 // WireSyslog: A codec over RFC 5424 syslog records.
 type WireSyslog struct{}
 
-// WireText: A codec that reads texts as the types of its schema.
+// WireText: A codec that reads texts or columns as the types of its schema.
 type WireText struct {
 	// Format: The format.
 	Format TextFormat
@@ -1677,6 +1677,8 @@ type KafkaSink struct {
 	Topic string
 	// Mode: Publishing mode.
 	Mode SinkMode
+	// Positions: The topic of EXACTLY ONCE; absent without that.
+	Positions *string
 }
 
 // NatsSink: TO NATS; a confirming mode publishes through JetStream.
@@ -2170,6 +2172,24 @@ type PostgresSource struct {
 	Slot string
 	// WithoutSnapshot: The rows that the tables already have are not read.
 	WithoutSnapshot bool
+	// Mode: ACK SEQUENTIAL or ACK PARALLEL.
+	Mode SourceMode
+}
+
+// FileSource: FROM FILES, whole files in a folder or in object storage.
+type FileSource struct {
+	// Storage: Where the files are.
+	Storage ObjectStorage
+	// Client: A client of the storage.
+	Client string
+	// Location: Verbatim place below which the files lie.
+	Location string
+	// Match: Pattern of their names below the location; absent for all.
+	Match *string
+	// Every: Time between listings; absent for one listing at each start.
+	Every *Duration
+	// InTimeOrder: The order of the names is that of the rows' times.
+	InTimeOrder bool
 	// Mode: ACK SEQUENTIAL or ACK PARALLEL.
 	Mode SourceMode
 }

@@ -733,6 +733,7 @@ func (*ClientSource) isSource()      {}
 func (*JetStreamSource) isSource()   {}
 func (*RedisStreamSource) isSource() {}
 func (*PostgresSource) isSource()    {}
+func (*FileSource) isSource()        {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -754,6 +755,7 @@ type SourceVisitor[R any] interface {
 	VisitJetStreamSource(*JetStreamSource) R
 	VisitRedisStreamSource(*RedisStreamSource) R
 	VisitPostgresSource(*PostgresSource) R
+	VisitFileSource(*FileSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -793,6 +795,8 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitRedisStreamSource(v)
 	case *PostgresSource:
 		return visitor.VisitPostgresSource(v)
+	case *FileSource:
+		return visitor.VisitFileSource(v)
 	}
 	panic("model: nil Source")
 }

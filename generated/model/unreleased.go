@@ -4,6 +4,15 @@ package model
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v TextFormat) Unreleased() string {
+	if v >= 3 {
+		return "TextFormat." + v.String()
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v Kind) Unreleased() string {
 	if v >= 26 {
 		return "Kind." + v.String()
@@ -24,6 +33,24 @@ func (v TensorElement) Unreleased() string {
 // is none.
 func (v *Reference) Unreleased() string {
 	if name := v.Kind.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Codec) Unreleased() string {
+	if name := UnreleasedCodecWire(v.Wire); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *WireText) Unreleased() string {
+	if name := v.Format.Unreleased(); name != "" {
 		return name
 	}
 	return ""
@@ -89,6 +116,24 @@ func (v *Inferencer) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *KafkaSink) Unreleased() string {
+	if v.Positions != nil {
+		return "KafkaSink.Positions"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Emitter) Unreleased() string {
+	if name := UnreleasedSink(v.Sink); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *KafkaSource) Unreleased() string {
 	if len(v.Others) > 0 {
 		return "KafkaSource.Others"
@@ -135,20 +180,44 @@ func (v *Ingestor) Unreleased() string {
 	return ""
 }
 
+// UnreleasedCodecWire names the first thing in v that the last release cannot decode; it is empty
+// if there is none.
+func UnreleasedCodecWire(v CodecWire) string {
+	switch v := v.(type) {
+	case *WireText:
+		return v.Unreleased()
+	}
+	return ""
+}
+
 // UnreleasedModel names the first thing in v that the last release cannot decode; it is empty if
 // there is none.
 func UnreleasedModel(v Model) string {
 	switch v := v.(type) {
+	case *Codec:
+		return v.Unreleased()
 	case *Ingestor:
 		return v.Unreleased()
 	case *WindowProcessor:
 		return v.Unreleased()
 	case *Inferencer:
 		return v.Unreleased()
+	case *Emitter:
+		return v.Unreleased()
 	case *Join:
 		return "Join"
 	case *LookupJoin:
 		return "LookupJoin"
+	}
+	return ""
+}
+
+// UnreleasedSink names the first thing in v that the last release cannot decode; it is empty if
+// there is none.
+func UnreleasedSink(v Sink) string {
+	switch v := v.(type) {
+	case *KafkaSink:
+		return v.Unreleased()
 	}
 	return ""
 }
@@ -165,6 +234,8 @@ func UnreleasedSource(v Source) string {
 		return v.Unreleased()
 	case *PostgresSource:
 		return "PostgresSource"
+	case *FileSource:
+		return "FileSource"
 	}
 	return ""
 }

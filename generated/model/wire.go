@@ -389,7 +389,7 @@ func WireSyslogFromWire(d *canonical.Decoder, v *WireSyslog) {}
 
 // WireTextToWire fills the wire form of the record.
 func WireTextToWire(e *canonical.Encoder, v *WireText) {
-	e.Enum("format", 0, uint8(v.Format), 3)
+	e.Enum("format", 0, uint8(v.Format), 4)
 	if v.Separator != nil {
 		e.Bool(16, true)
 		e.Text("separator", 0, *v.Separator)
@@ -399,7 +399,7 @@ func WireTextToWire(e *canonical.Encoder, v *WireText) {
 
 // WireTextFromWire reads the wire form of the record.
 func WireTextFromWire(d *canonical.Decoder, v *WireText) {
-	v.Format = TextFormat(d.Enum("format", 0, 3))
+	v.Format = TextFormat(d.Enum("format", 0, 4))
 	if d.Bool(16) {
 		v.Separator = new(d.Text("separator", 0))
 	}
@@ -3126,6 +3126,10 @@ func KafkaSinkToWire(e *canonical.Encoder, v *KafkaSink) {
 		SinkModeToWire(e, v.Mode)
 		e.Leave()
 	}
+	if v.Positions != nil {
+		e.Bool(0, true)
+		e.Text("positions", 3, *v.Positions)
+	}
 }
 
 // KafkaSinkFromWire reads the wire form of the record.
@@ -3135,6 +3139,9 @@ func KafkaSinkFromWire(d *canonical.Decoder, v *KafkaSink) {
 	if d.Enter("mode", 2) {
 		v.Mode = SinkModeFromWire(d)
 		d.Leave()
+	}
+	if d.Bool(0) {
+		v.Positions = new(d.Text("positions", 3))
 	}
 }
 
@@ -4229,6 +4236,46 @@ func PostgresSourceFromWire(d *canonical.Decoder, v *PostgresSource) {
 	v.Slot = d.Text("slot", 2)
 	v.WithoutSnapshot = d.Bool(0)
 	if d.Enter("mode", 3) {
+		v.Mode = SourceModeFromWire(d)
+		d.Leave()
+	}
+}
+
+// FileSourceToWire fills the wire form of the record.
+func FileSourceToWire(e *canonical.Encoder, v *FileSource) {
+	e.Enum("storage", 0, uint8(v.Storage), 4)
+	e.Text("client", 0, v.Client)
+	e.Text("location", 1, v.Location)
+	if v.Match != nil {
+		e.Bool(16, true)
+		e.Text("match", 2, *v.Match)
+	}
+	if v.Every != nil && e.Enter("every", 3, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, v.Every)
+		e.Leave()
+	}
+	e.Bool(17, v.InTimeOrder)
+	if e.Enter("mode", 4, canonical.UnionSize()) {
+		SourceModeToWire(e, v.Mode)
+		e.Leave()
+	}
+}
+
+// FileSourceFromWire reads the wire form of the record.
+func FileSourceFromWire(d *canonical.Decoder, v *FileSource) {
+	v.Storage = ObjectStorage(d.Enum("storage", 0, 4))
+	v.Client = d.Text("client", 0)
+	v.Location = d.Text("location", 1)
+	if d.Bool(16) {
+		v.Match = new(d.Text("match", 2))
+	}
+	if d.Has(3) && d.Enter("every", 3) {
+		v.Every = new(Duration)
+		DurationFromWire(d, v.Every)
+		d.Leave()
+	}
+	v.InTimeOrder = d.Bool(17)
+	if d.Enter("mode", 4) {
 		v.Mode = SourceModeFromWire(d)
 		d.Leave()
 	}
@@ -5509,7 +5556,7 @@ func FIFOGroupFromWire(d *canonical.Decoder) FIFOGroup {
 func SinkToWire(e *canonical.Encoder, value Sink) {
 	switch v := value.(type) {
 	case *KafkaSink:
-		e.Variant(1, canonical.SizeOf(0, 3))
+		e.Variant(1, v.WireSize())
 		KafkaSinkToWire(e, v)
 	case *NatsSink:
 		e.Variant(2, canonical.SizeOf(0, 3))
@@ -5757,6 +5804,9 @@ func SourceToWire(e *canonical.Encoder, value Source) {
 	case *PostgresSource:
 		e.Variant(17, canonical.SizeOf(1, 4))
 		PostgresSourceToWire(e, v)
+	case *FileSource:
+		e.Variant(18, canonical.SizeOf(1, 5))
+		FileSourceToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -5764,7 +5814,7 @@ func SourceToWire(e *canonical.Encoder, value Source) {
 
 // SourceFromWire reads the wire form of the union.
 func SourceFromWire(d *canonical.Decoder) Source {
-	switch d.Variant(17) {
+	switch d.Variant(18) {
 	case 1:
 		v := new(EndpointSource)
 		EndpointSourceFromWire(d, v)
@@ -5832,6 +5882,10 @@ func SourceFromWire(d *canonical.Decoder) Source {
 	case 17:
 		v := new(PostgresSource)
 		PostgresSourceFromWire(d, v)
+		return v
+	case 18:
+		v := new(FileSource)
+		FileSourceFromWire(d, v)
 		return v
 	}
 	return nil

@@ -9,8 +9,8 @@ type Default[Tree any] struct {
 }
 
 // DefaultSourceMode stands for a missing MODE of a Kafka, Pulsar, JetStream, Redis stream,
-// PostgreSQL or MQTT source, and otherwise that of a RabbitMQ or SQS source. With an ACK mode,
-// MQTT also gets SESSION PERSISTENT QOS 1.
+// PostgreSQL, file or MQTT source, and otherwise that of a RabbitMQ or SQS source. With an ACK
+// mode, MQTT also gets SESSION PERSISTENT QOS 1.
 var DefaultSourceMode = Default[ILogModeContext]{"ACK PARALLEL", (*NsplParser).LogMode}
 
 // DefaultEndpointMode stands for a missing MODE of an endpoint.

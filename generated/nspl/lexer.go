@@ -67,10 +67,10 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "", "", "", "", "", "", "'{'", "'}'", "'['", "']'",
-		"'('", "')'", "','", "';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='",
-		"'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'",
-		"'||'",
+		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "'{'", "'}'",
+		"'['", "']'", "'('", "')'", "','", "';'", "'::'", "':'", "'.'", "'-'",
+		"'='", "'!='", "'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'", "'%'",
+		"'=='", "'<>'", "'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -128,16 +128,16 @@ func nspllexerLexerInit() {
 		"GZIP", "LINES", "NONE", "PARQUET", "PARTITION", "SNAPPY", "ZSTD", "GRAPH",
 		"TRAFFIC", "ERRORS", "INSTANCE", "PARTITIONS", "PER", "NO", "DAY", "WEEK",
 		"MONTH", "YEAR", "ASOF", "BEFORE", "IDLE", "JOIN", "LAG", "MISSING",
-		"WITHIN", "CACHE", "PUBLICATION", "REWIND", "SLOT", "SNAPSHOT", "CASE",
-		"WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT",
-		"RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32",
-		"UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL",
-		"QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE",
-		"LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS", "RIGHT_PARENTHESIS",
-		"COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT", "MINUS", "EQUAL",
-		"NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL", "LESS_OR_EQUAL",
-		"PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL", "LESS_OR_GREATER",
-		"DOUBLE_BAR", "UNKNOWN",
+		"WITHIN", "CACHE", "PUBLICATION", "REWIND", "SLOT", "SNAPSHOT", "EXACTLY",
+		"FILES", "ONCE", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA",
+		"PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16",
+		"UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8",
+		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
+		"RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS",
+		"RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT",
+		"MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
+		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL",
+		"LESS_OR_GREATER", "DOUBLE_BAR", "UNKNOWN",
 	}
 	staticData.RuleNames = []string{
 		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
@@ -149,7 +149,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 461, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 464, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -168,11 +168,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 430, 3, 431, 5, 432, 7, 433, 9, 434, 11, 435,
-		13, 436, 15, 437, 17, 438, 19, 439, 21, 440, 23, 441, 25, 442, 27, 443,
-		29, 444, 31, 445, 33, 446, 35, 447, 37, 448, 39, 449, 41, 450, 43, 451,
-		45, 452, 47, 453, 49, 454, 51, 455, 53, 456, 55, 457, 57, 458, 59, 459,
-		61, 460, 63, 461, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 433, 3, 434, 5, 435, 7, 436, 9, 437, 11, 438,
+		13, 439, 15, 440, 17, 441, 19, 442, 21, 443, 23, 444, 25, 445, 27, 446,
+		29, 447, 31, 448, 33, 449, 35, 450, 37, 451, 39, 452, 41, 453, 43, 454,
+		45, 455, 47, 456, 49, 457, 51, 458, 53, 459, 55, 460, 57, 461, 59, 462,
+		61, 463, 63, 464, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -686,58 +686,61 @@ const (
 	NsplLexerREWIND            = 407
 	NsplLexerSLOT              = 408
 	NsplLexerSNAPSHOT          = 409
-	NsplLexerCASE              = 410
-	NsplLexerWHEN              = 411
-	NsplLexerTHEN              = 412
-	NsplLexerELSE              = 413
-	NsplLexerEND               = 414
-	NsplLexerINPUT             = 415
-	NsplLexerMETADATA          = 416
-	NsplLexerPARTIAL_OUTPUT    = 417
-	NsplLexerRELAY_STATE       = 418
-	NsplLexerUINT8             = 419
-	NsplLexerINT8              = 420
-	NsplLexerUINT16            = 421
-	NsplLexerINT16             = 422
-	NsplLexerUINT32            = 423
-	NsplLexerINT32             = 424
-	NsplLexerUINT64            = 425
-	NsplLexerINT64             = 426
-	NsplLexerFLOAT32           = 427
-	NsplLexerFLOAT64           = 428
-	NsplLexerUTF8              = 429
-	NsplLexerWORD              = 430
-	NsplLexerNUMERAL           = 431
-	NsplLexerQUOTED            = 432
-	NsplLexerDOLLAR_QUOTED     = 433
-	NsplLexerSPACE             = 434
-	NsplLexerCOMMENT           = 435
-	NsplLexerLEFT_BRACE        = 436
-	NsplLexerRIGHT_BRACE       = 437
-	NsplLexerLEFT_BRACKET      = 438
-	NsplLexerRIGHT_BRACKET     = 439
-	NsplLexerLEFT_PARENTHESIS  = 440
-	NsplLexerRIGHT_PARENTHESIS = 441
-	NsplLexerCOMMA             = 442
-	NsplLexerSEMICOLON         = 443
-	NsplLexerSCOPE_MARK        = 444
-	NsplLexerCOLON             = 445
-	NsplLexerDOT               = 446
-	NsplLexerMINUS             = 447
-	NsplLexerEQUAL             = 448
-	NsplLexerNOT_EQUAL         = 449
-	NsplLexerGREATER           = 450
-	NsplLexerLESS              = 451
-	NsplLexerGREATER_OR_EQUAL  = 452
-	NsplLexerLESS_OR_EQUAL     = 453
-	NsplLexerPLUS              = 454
-	NsplLexerSTAR              = 455
-	NsplLexerSLASH             = 456
-	NsplLexerPERCENT           = 457
-	NsplLexerDOUBLE_EQUAL      = 458
-	NsplLexerLESS_OR_GREATER   = 459
-	NsplLexerDOUBLE_BAR        = 460
-	NsplLexerUNKNOWN           = 461
+	NsplLexerEXACTLY           = 410
+	NsplLexerFILES             = 411
+	NsplLexerONCE              = 412
+	NsplLexerCASE              = 413
+	NsplLexerWHEN              = 414
+	NsplLexerTHEN              = 415
+	NsplLexerELSE              = 416
+	NsplLexerEND               = 417
+	NsplLexerINPUT             = 418
+	NsplLexerMETADATA          = 419
+	NsplLexerPARTIAL_OUTPUT    = 420
+	NsplLexerRELAY_STATE       = 421
+	NsplLexerUINT8             = 422
+	NsplLexerINT8              = 423
+	NsplLexerUINT16            = 424
+	NsplLexerINT16             = 425
+	NsplLexerUINT32            = 426
+	NsplLexerINT32             = 427
+	NsplLexerUINT64            = 428
+	NsplLexerINT64             = 429
+	NsplLexerFLOAT32           = 430
+	NsplLexerFLOAT64           = 431
+	NsplLexerUTF8              = 432
+	NsplLexerWORD              = 433
+	NsplLexerNUMERAL           = 434
+	NsplLexerQUOTED            = 435
+	NsplLexerDOLLAR_QUOTED     = 436
+	NsplLexerSPACE             = 437
+	NsplLexerCOMMENT           = 438
+	NsplLexerLEFT_BRACE        = 439
+	NsplLexerRIGHT_BRACE       = 440
+	NsplLexerLEFT_BRACKET      = 441
+	NsplLexerRIGHT_BRACKET     = 442
+	NsplLexerLEFT_PARENTHESIS  = 443
+	NsplLexerRIGHT_PARENTHESIS = 444
+	NsplLexerCOMMA             = 445
+	NsplLexerSEMICOLON         = 446
+	NsplLexerSCOPE_MARK        = 447
+	NsplLexerCOLON             = 448
+	NsplLexerDOT               = 449
+	NsplLexerMINUS             = 450
+	NsplLexerEQUAL             = 451
+	NsplLexerNOT_EQUAL         = 452
+	NsplLexerGREATER           = 453
+	NsplLexerLESS              = 454
+	NsplLexerGREATER_OR_EQUAL  = 455
+	NsplLexerLESS_OR_EQUAL     = 456
+	NsplLexerPLUS              = 457
+	NsplLexerSTAR              = 458
+	NsplLexerSLASH             = 459
+	NsplLexerPERCENT           = 460
+	NsplLexerDOUBLE_EQUAL      = 461
+	NsplLexerLESS_OR_GREATER   = 462
+	NsplLexerDOUBLE_BAR        = 463
+	NsplLexerUNKNOWN           = 464
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

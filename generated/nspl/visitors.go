@@ -1068,6 +1068,7 @@ type IngestSourceVisitor[R any] interface {
 	VisitJetStreamSource(IJetStreamSourceContext) R
 	VisitRedisStreamSource(IRedisStreamSourceContext) R
 	VisitPostgresSource(IPostgresSourceContext) R
+	VisitFilesSource(IFilesSourceContext) R
 }
 
 // VisitIngestSource calls the method of the tree's alternative. The tree must have parsed without
@@ -1106,6 +1107,8 @@ func VisitIngestSource[R any](tree IIngestSourceContext, visitor IngestSourceVis
 		return visitor.VisitRedisStreamSource(tree.RedisStreamSource())
 	case hasRule(tree, NsplParserRULE_postgresSource):
 		return visitor.VisitPostgresSource(tree.PostgresSource())
+	case hasRule(tree, NsplParserRULE_filesSource):
+		return visitor.VisitFilesSource(tree.FilesSource())
 	}
 	panic("nspl: incomplete ingestSource")
 }

@@ -577,6 +577,15 @@ func (v *TextWire) Clone() *TextWire {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *ParquetWire) Clone() *ParquetWire {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Codec) Clone() *Codec {
 	if v == nil {
 		return nil
@@ -996,6 +1005,15 @@ func (v *KafkaSource) Clone() *KafkaSource {
 
 // Clone copies the record deeply; nil gives nil.
 func (v *PostgresSource) Clone() *PostgresSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *FileSource) Clone() *FileSource {
 	if v == nil {
 		return nil
 	}
@@ -1787,6 +1805,8 @@ func CloneCodecWire(value CodecWire) CodecWire {
 		return v.Clone()
 	case *TextWire:
 		return v.Clone()
+	case *ParquetWire:
+		return v.Clone()
 	}
 	return nil
 }
@@ -1827,6 +1847,8 @@ func CloneSource(value Source) Source {
 	case *PulsarSource:
 		return v.Clone()
 	case *PostgresSource:
+		return v.Clone()
+	case *FileSource:
 		return v.Clone()
 	}
 	return nil

@@ -394,12 +394,32 @@ func (v *Conflict) WireSize() canonical.Size {
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
+func (v *KafkaSink) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 1)
+	if v.Positions != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
 func (v *RabbitMQSink) WireSize() canonical.Size {
 	size := canonical.SizeOf(1, 1)
 	if v.Exchange != "" {
 		size = canonical.Reach(size, canonical.SizeOf(0, 2))
 	}
 	if v.Computed {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Emitter) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 7)
+	if v.Identifies {
 		size = canonical.Reach(size, canonical.SizeOf(1, 0))
 	}
 	return size

@@ -182,6 +182,9 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("TextWire", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.TextWire(), canonical.SizeOf(1, 0), revision.TextWireToWire, revision.TextWireFromWire, (*revision.TextWire).Equal, (*revision.TextWire).Clone))
 	})
+	t.Run("ParquetWire", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ParquetWire(), canonical.SizeOf(0, 0), revision.ParquetWireToWire, revision.ParquetWireFromWire, (*revision.ParquetWire).Equal, (*revision.ParquetWire).Clone))
+	})
 	t.Run("Codec", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Codec(), canonical.SizeOf(1, 5), revision.CodecToWire, revision.CodecFromWire, (*revision.Codec).Equal, (*revision.Codec).Clone))
 	})
@@ -304,6 +307,9 @@ func TestRoundTrip(t *testing.T) {
 	})
 	t.Run("PostgresSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.PostgresSource(), canonical.SizeOf(1, 2), revision.PostgresSourceToWire, revision.PostgresSourceFromWire, (*revision.PostgresSource).Equal, (*revision.PostgresSource).Clone))
+	})
+	t.Run("FileSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.FileSource(), canonical.SizeOf(2, 2), revision.FileSourceToWire, revision.FileSourceFromWire, (*revision.FileSource).Equal, (*revision.FileSource).Clone))
 	})
 	t.Run("PrometheusSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.PrometheusSource(), canonical.SizeOf(2, 1), revision.PrometheusSourceToWire, revision.PrometheusSourceFromWire, (*revision.PrometheusSource).Equal, (*revision.PrometheusSource).Clone))
@@ -438,7 +444,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.MongoDBSink(), canonical.SizeOf(2, 2), revision.MongoDBSinkToWire, revision.MongoDBSinkFromWire, (*revision.MongoDBSink).Equal, (*revision.MongoDBSink).Clone))
 	})
 	t.Run("KafkaSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.KafkaSink(), canonical.SizeOf(1, 1), revision.KafkaSinkToWire, revision.KafkaSinkFromWire, (*revision.KafkaSink).Equal, (*revision.KafkaSink).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.KafkaSink(), canonical.SizeOf(1, 2), revision.KafkaSinkToWire, revision.KafkaSinkFromWire, (*revision.KafkaSink).Equal, (*revision.KafkaSink).Clone))
 	})
 	t.Run("RedisSink", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.RedisSink(), canonical.SizeOf(1, 1), revision.RedisSinkToWire, revision.RedisSinkFromWire, (*revision.RedisSink).Equal, (*revision.RedisSink).Clone))

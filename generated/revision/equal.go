@@ -531,6 +531,14 @@ func (a *TextWire) Equal(b *TextWire) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *ParquetWire) Equal(b *ParquetWire) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return true
+}
+
+// Equal compares all fields deeply.
 func (a *Codec) Equal(b *Codec) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -966,6 +974,18 @@ func (a *PostgresSource) Equal(b *PostgresSource) bool {
 		a.Publication == b.Publication &&
 		a.Slot == b.Slot &&
 		a.WithoutSnapshot == b.WithoutSnapshot
+}
+
+// Equal compares all fields deeply.
+func (a *FileSource) Equal(b *FileSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Location == b.Location &&
+		a.Match == b.Match &&
+		a.Every == b.Every &&
+		a.InTimeOrder == b.InTimeOrder
 }
 
 // Equal compares all fields deeply.
@@ -1440,7 +1460,8 @@ func (a *KafkaSink) Equal(b *KafkaSink) bool {
 		return a == b
 	}
 	return a.Client == b.Client &&
-		a.Topic == b.Topic
+		a.Topic == b.Topic &&
+		a.Positions == b.Positions
 }
 
 // Equal compares all fields deeply.
@@ -1564,7 +1585,8 @@ func (a *Emitter) Equal(b *Emitter) bool {
 		a.Construction.Equal(&b.Construction) &&
 		a.Flush.Equal(&b.Flush) &&
 		a.OnError.Equal(&b.OnError) &&
-		a.GeneralError == b.GeneralError
+		a.GeneralError == b.GeneralError &&
+		a.Identifies == b.Identifies
 }
 
 // Equal compares all fields deeply.
@@ -1730,6 +1752,9 @@ func EqualCodecWire(a, b CodecWire) bool {
 	case *TextWire:
 		y, same := b.(*TextWire)
 		return same && x.Equal(y)
+	case *ParquetWire:
+		y, same := b.(*ParquetWire)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1787,6 +1812,9 @@ func EqualSource(a, b Source) bool {
 		return same && x.Equal(y)
 	case *PostgresSource:
 		y, same := b.(*PostgresSource)
+		return same && x.Equal(y)
+	case *FileSource:
+		y, same := b.(*FileSource)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

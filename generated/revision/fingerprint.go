@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "93f29f188bb2ce848ea1a357a0dd218b7a27571faf22b6f742b3c83c68c306e1"
+const Fingerprint = "de30016ff0102862c6d50d56d775396b9c251f0bcf48a2b366b6c2d08d65e84a"

@@ -518,6 +518,10 @@ type TextWire struct {
 	Header bool
 }
 
+// ParquetWire: The columns of a Parquet file, found by the names of the schema. Only a source of
+// files reads them.
+type ParquetWire struct{}
+
 // Codec: A conversion between payloads and rows.
 type Codec struct {
 	// Name: Codec name.
@@ -991,6 +995,20 @@ type PostgresSource struct {
 	Slot string
 	// WithoutSnapshot: The rows that the tables already have are not read.
 	WithoutSnapshot bool
+}
+
+// FileSource: Whole files in a folder or in object storage.
+type FileSource struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Location: Verbatim location.
+	Location string
+	// Match: Pattern of the names below it; empty for all.
+	Match string
+	// Every: Nanoseconds from one listing to the next; 0 for one listing at each start.
+	Every int64
+	// InTimeOrder: The source has an ordinary watermark.
+	InTimeOrder bool
 }
 
 // PrometheusSource: Instant queries of a Prometheus server.
@@ -1532,6 +1550,8 @@ type KafkaSink struct {
 	Client uint32
 	// Topic: Topic.
 	Topic string
+	// Positions: The topic of EXACTLY ONCE; empty without that.
+	Positions string
 }
 
 // RedisSink: Redis channel.
@@ -1660,6 +1680,8 @@ type Emitter struct {
 	OnError ErrorPolicy
 	// GeneralError: Sink failures.
 	GeneralError ErrorAction
+	// Identifies: Its construction calls row_id.
+	Identifies bool
 }
 
 // RelayNode: A relay's own entry in the node table.

@@ -171,6 +171,7 @@ func (*DocumentWire) isCodecWire() {}
 func (*ProtobufWire) isCodecWire() {}
 func (*SyslogWire) isCodecWire()   {}
 func (*TextWire) isCodecWire()     {}
+func (*ParquetWire) isCodecWire()  {}
 
 // CodecWireVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -181,6 +182,7 @@ type CodecWireVisitor[R any] interface {
 	VisitProtobufWire(*ProtobufWire) R
 	VisitSyslogWire(*SyslogWire) R
 	VisitTextWire(*TextWire) R
+	VisitParquetWire(*ParquetWire) R
 }
 
 // VisitCodecWire calls the method of the value's variant; value must not be nil.
@@ -198,6 +200,8 @@ func VisitCodecWire[R any](value CodecWire, visitor CodecWireVisitor[R]) R {
 		return visitor.VisitSyslogWire(v)
 	case *TextWire:
 		return visitor.VisitTextWire(v)
+	case *ParquetWire:
+		return visitor.VisitParquetWire(v)
 	}
 	panic("revision: nil CodecWire")
 }
@@ -226,6 +230,7 @@ func (*RedisStreamSource) isSource() {}
 func (*SQSSource) isSource()         {}
 func (*PulsarSource) isSource()      {}
 func (*PostgresSource) isSource()    {}
+func (*FileSource) isSource()        {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -247,6 +252,7 @@ type SourceVisitor[R any] interface {
 	VisitSQSSource(*SQSSource) R
 	VisitPulsarSource(*PulsarSource) R
 	VisitPostgresSource(*PostgresSource) R
+	VisitFileSource(*FileSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -286,6 +292,8 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitPulsarSource(v)
 	case *PostgresSource:
 		return visitor.VisitPostgresSource(v)
+	case *FileSource:
+		return visitor.VisitFileSource(v)
 	}
 	panic("revision: nil Source")
 }

@@ -1020,6 +1020,12 @@ func TextWireFromWire(d *canonical.Decoder, v *TextWire) {
 	v.Header = d.Bool(24)
 }
 
+// ParquetWireToWire fills the wire form of the record.
+func ParquetWireToWire(e *canonical.Encoder, v *ParquetWire) {}
+
+// ParquetWireFromWire reads the wire form of the record.
+func ParquetWireFromWire(d *canonical.Decoder, v *ParquetWire) {}
+
 // CodecToWire fills the wire form of the record.
 func CodecToWire(e *canonical.Encoder, v *Codec) {
 	e.Text("name", 0, v.Name)
@@ -1871,6 +1877,24 @@ func PostgresSourceFromWire(d *canonical.Decoder, v *PostgresSource) {
 	v.Publication = d.Text("publication", 0)
 	v.Slot = d.Text("slot", 1)
 	v.WithoutSnapshot = d.Bool(32)
+}
+
+// FileSourceToWire fills the wire form of the record.
+func FileSourceToWire(e *canonical.Encoder, v *FileSource) {
+	e.Uint32(0, v.Client)
+	e.Text("location", 0, v.Location)
+	e.Text("match", 1, v.Match)
+	e.Int64(8, v.Every)
+	e.Bool(32, v.InTimeOrder)
+}
+
+// FileSourceFromWire reads the wire form of the record.
+func FileSourceFromWire(d *canonical.Decoder, v *FileSource) {
+	v.Client = d.Uint32(0)
+	v.Location = d.Text("location", 0)
+	v.Match = d.Text("match", 1)
+	v.Every = d.Int64(8)
+	v.InTimeOrder = d.Bool(32)
 }
 
 // PrometheusSourceToWire fills the wire form of the record.
@@ -2930,12 +2954,14 @@ func MongoDBSinkFromWire(d *canonical.Decoder, v *MongoDBSink) {
 func KafkaSinkToWire(e *canonical.Encoder, v *KafkaSink) {
 	e.Uint32(0, v.Client)
 	e.Text("topic", 0, v.Topic)
+	e.Text("positions", 1, v.Positions)
 }
 
 // KafkaSinkFromWire reads the wire form of the record.
 func KafkaSinkFromWire(d *canonical.Decoder, v *KafkaSink) {
 	v.Client = d.Uint32(0)
 	v.Topic = d.Text("topic", 0)
+	v.Positions = d.Text("positions", 1)
 }
 
 // RedisSinkToWire fills the wire form of the record.
@@ -3144,6 +3170,7 @@ func EmitterToWire(e *canonical.Encoder, v *Emitter) {
 		e.Leave()
 	}
 	e.Enum("general_error", 2, uint8(v.GeneralError), 3)
+	e.Bool(1, v.Identifies)
 }
 
 // EmitterFromWire reads the wire form of the record.
@@ -3184,6 +3211,7 @@ func EmitterFromWire(d *canonical.Decoder, v *Emitter) {
 		d.Leave()
 	}
 	v.GeneralError = ErrorAction(d.Enum("general_error", 2, 3))
+	v.Identifies = d.Bool(1)
 }
 
 // RelayNodeToWire fills the wire form of the record.
@@ -3626,6 +3654,9 @@ func CodecWireToWire(e *canonical.Encoder, value CodecWire) {
 	case *TextWire:
 		e.Variant(6, canonical.SizeOf(1, 0))
 		TextWireToWire(e, v)
+	case *ParquetWire:
+		e.Variant(7, canonical.SizeOf(0, 0))
+		ParquetWireToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -3633,7 +3664,7 @@ func CodecWireToWire(e *canonical.Encoder, value CodecWire) {
 
 // CodecWireFromWire reads the wire form of the union.
 func CodecWireFromWire(d *canonical.Decoder) CodecWire {
-	switch d.Variant(6) {
+	switch d.Variant(7) {
 	case 1:
 		v := new(FieldWire)
 		FieldWireFromWire(d, v)
@@ -3657,6 +3688,10 @@ func CodecWireFromWire(d *canonical.Decoder) CodecWire {
 	case 6:
 		v := new(TextWire)
 		TextWireFromWire(d, v)
+		return v
+	case 7:
+		v := new(ParquetWire)
+		ParquetWireFromWire(d, v)
 		return v
 	}
 	return nil
@@ -3716,6 +3751,9 @@ func SourceToWire(e *canonical.Encoder, value Source) {
 	case *PostgresSource:
 		e.Variant(17, canonical.SizeOf(1, 2))
 		PostgresSourceToWire(e, v)
+	case *FileSource:
+		e.Variant(18, canonical.SizeOf(2, 2))
+		FileSourceToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -3723,7 +3761,7 @@ func SourceToWire(e *canonical.Encoder, value Source) {
 
 // SourceFromWire reads the wire form of the union.
 func SourceFromWire(d *canonical.Decoder) Source {
-	switch d.Variant(17) {
+	switch d.Variant(18) {
 	case 1:
 		v := new(EndpointSource)
 		EndpointSourceFromWire(d, v)
@@ -3791,6 +3829,10 @@ func SourceFromWire(d *canonical.Decoder) Source {
 	case 17:
 		v := new(PostgresSource)
 		PostgresSourceFromWire(d, v)
+		return v
+	case 18:
+		v := new(FileSource)
+		FileSourceFromWire(d, v)
 		return v
 	}
 	return nil
@@ -3928,7 +3970,7 @@ func LookupTargetFromWire(d *canonical.Decoder) LookupTarget {
 func SinkToWire(e *canonical.Encoder, value Sink) {
 	switch v := value.(type) {
 	case *KafkaSink:
-		e.Variant(1, canonical.SizeOf(1, 1))
+		e.Variant(1, v.WireSize())
 		KafkaSinkToWire(e, v)
 	case *NatsSink:
 		e.Variant(2, canonical.SizeOf(1, 1))
@@ -4092,7 +4134,7 @@ func PlanToWire(e *canonical.Encoder, value Plan) {
 		e.Variant(3, canonical.SizeOf(1, 5))
 		ProcessorToWire(e, v)
 	case *Emitter:
-		e.Variant(4, canonical.SizeOf(2, 7))
+		e.Variant(4, v.WireSize())
 		EmitterToWire(e, v)
 	default:
 		e.Missing()

@@ -256,10 +256,12 @@ const (
 	EntityRedisStream
 	// A source that captures the changes of PostgreSQL.
 	EntityPostgresPublication
+	// A source that reads files.
+	EntityFiles
 )
 
 // entityTotal is the number of values of Entity.
-const entityTotal = 19
+const entityTotal = 20
 
 var entityNames = [entityTotal]string{
 	"NONE",
@@ -281,6 +283,7 @@ var entityNames = [entityTotal]string{
 	"NATS_STREAM",
 	"REDIS_STREAM",
 	"POSTGRES_PUBLICATION",
+	"FILES",
 }
 var entityTexts = [entityTotal]string{
 	"NONE",
@@ -302,6 +305,7 @@ var entityTexts = [entityTotal]string{
 	"NATS STREAM",
 	"REDIS STREAM",
 	"POSTGRES PUBLICATION",
+	"FILES",
 }
 
 // Valid tells whether v is a declared value.

@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "f5e9422e483663e8f72c0b06da9ac0fc7bf22dd7d0070050cb01e14f581ebb28"
+const Fingerprint = "58b6fa485af5dec3fb0982ce33a9b10d59eb04128946c62df69ac4e5179e4308"

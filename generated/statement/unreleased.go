@@ -36,6 +36,15 @@ func (v *SetTimestamp) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *SetSink) Unreleased() string {
+	if name := model.UnreleasedSink(v.Sink); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *CreateModel) Unreleased() string {
 	if name := v.Entity.Unreleased(); name != "" {
 		return name
@@ -212,6 +221,8 @@ func UnreleasedOperation(v Operation) string {
 	case *SetSource:
 		return v.Unreleased()
 	case *SetTimestamp:
+		return v.Unreleased()
+	case *SetSink:
 		return v.Unreleased()
 	}
 	return ""

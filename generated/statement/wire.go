@@ -836,7 +836,7 @@ func RenameModelFromWire(d *canonical.Decoder, v *RenameModel) {
 // CreateModelToWire fills the wire form of the record.
 func CreateModelToWire(e *canonical.Encoder, v *CreateModel) {
 	e.Bool(0, v.IfNotExists)
-	e.Enum("entity", 2, uint8(v.Entity), 19)
+	e.Enum("entity", 2, uint8(v.Entity), 20)
 	if e.Enter("model", 0, canonical.UnionSize()) {
 		model.ModelToWire(e, v.Model)
 		e.Leave()
@@ -852,7 +852,7 @@ func CreateModelToWire(e *canonical.Encoder, v *CreateModel) {
 // CreateModelFromWire reads the wire form of the record.
 func CreateModelFromWire(d *canonical.Decoder, v *CreateModel) {
 	v.IfNotExists = d.Bool(0)
-	v.Entity = Entity(d.Enum("entity", 2, 19))
+	v.Entity = Entity(d.Enum("entity", 2, 20))
 	if d.Enter("model", 0) {
 		v.Model = model.ModelFromWire(d)
 		d.Leave()
@@ -937,7 +937,7 @@ func OpenEncodingFromWire(d *canonical.Decoder, v *OpenEncoding) {
 
 // AlterModelToWire fills the wire form of the record.
 func AlterModelToWire(e *canonical.Encoder, v *AlterModel) {
-	e.Enum("entity", 0, uint8(v.Entity), 19)
+	e.Enum("entity", 0, uint8(v.Entity), 20)
 	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
 		model.KeyToWire(e, &v.Key)
 		e.Leave()
@@ -952,7 +952,7 @@ func AlterModelToWire(e *canonical.Encoder, v *AlterModel) {
 
 // AlterModelFromWire reads the wire form of the record.
 func AlterModelFromWire(d *canonical.Decoder, v *AlterModel) {
-	v.Entity = Entity(d.Enum("entity", 0, 19))
+	v.Entity = Entity(d.Enum("entity", 0, 20))
 	if d.Enter("key", 0) {
 		model.KeyFromWire(d, &v.Key)
 		d.Leave()
@@ -968,7 +968,7 @@ func AlterModelFromWire(d *canonical.Decoder, v *AlterModel) {
 
 // DropModelToWire fills the wire form of the record.
 func DropModelToWire(e *canonical.Encoder, v *DropModel) {
-	e.Enum("entity", 0, uint8(v.Entity), 19)
+	e.Enum("entity", 0, uint8(v.Entity), 20)
 	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
 		model.KeyToWire(e, &v.Key)
 		e.Leave()
@@ -978,7 +978,7 @@ func DropModelToWire(e *canonical.Encoder, v *DropModel) {
 
 // DropModelFromWire reads the wire form of the record.
 func DropModelFromWire(d *canonical.Decoder, v *DropModel) {
-	v.Entity = Entity(d.Enum("entity", 0, 19))
+	v.Entity = Entity(d.Enum("entity", 0, 20))
 	if d.Enter("key", 0) {
 		model.KeyFromWire(d, &v.Key)
 		d.Leave()
@@ -1198,7 +1198,7 @@ func ResetStateFromWire(d *canonical.Decoder, v *ResetState) {
 
 // ShowCreateToWire fills the wire form of the record.
 func ShowCreateToWire(e *canonical.Encoder, v *ShowCreate) {
-	e.Enum("entity", 0, uint8(v.Entity), 19)
+	e.Enum("entity", 0, uint8(v.Entity), 20)
 	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
 		model.KeyToWire(e, &v.Key)
 		e.Leave()
@@ -1207,7 +1207,7 @@ func ShowCreateToWire(e *canonical.Encoder, v *ShowCreate) {
 
 // ShowCreateFromWire reads the wire form of the record.
 func ShowCreateFromWire(d *canonical.Decoder, v *ShowCreate) {
-	v.Entity = Entity(d.Enum("entity", 0, 19))
+	v.Entity = Entity(d.Enum("entity", 0, 20))
 	if d.Enter("key", 0) {
 		model.KeyFromWire(d, &v.Key)
 		d.Leave()
@@ -1260,7 +1260,7 @@ func DescribeDomainFromWire(d *canonical.Decoder, v *DescribeDomain) {}
 
 // DescribeModelToWire fills the wire form of the record.
 func DescribeModelToWire(e *canonical.Encoder, v *DescribeModel) {
-	e.Enum("entity", 0, uint8(v.Entity), 19)
+	e.Enum("entity", 0, uint8(v.Entity), 20)
 	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
 		model.KeyToWire(e, &v.Key)
 		e.Leave()
@@ -1275,7 +1275,7 @@ func DescribeModelToWire(e *canonical.Encoder, v *DescribeModel) {
 
 // DescribeModelFromWire reads the wire form of the record.
 func DescribeModelFromWire(d *canonical.Decoder, v *DescribeModel) {
-	v.Entity = Entity(d.Enum("entity", 0, 19))
+	v.Entity = Entity(d.Enum("entity", 0, 20))
 	if d.Enter("key", 0) {
 		model.KeyFromWire(d, &v.Key)
 		d.Leave()

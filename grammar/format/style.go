@@ -161,6 +161,7 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_mongodbSink:        {words: []int{nspl.NsplParserON}},
 		nspl.NsplParserRULE_icebergSink:        {words: []int{nspl.NsplParserTABLE, nspl.NsplParserLOCATION, nspl.NsplParserCATALOG}},
 		nspl.NsplParserRULE_objectPlace:        {words: []int{nspl.NsplParserLOCATION}},
+		nspl.NsplParserRULE_exactlyOnce:        {clause: true},
 		nspl.NsplParserRULE_linesSink:          {words: []int{nspl.NsplParserMODE}},
 		nspl.NsplParserRULE_compression:        {clause: true},
 		nspl.NsplParserRULE_maxBatch:           {clause: true},
@@ -216,6 +217,7 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_redisSink, nspl.NsplParserRULE_mqttSink, nspl.NsplParserRULE_zeromqSink,
 		nspl.NsplParserRULE_sentrySink, nspl.NsplParserRULE_syslogSink,
 		nspl.NsplParserRULE_jetStreamSource, nspl.NsplParserRULE_redisStreamSource, nspl.NsplParserRULE_redisStreamSink, nspl.NsplParserRULE_postgresSource,
+		nspl.NsplParserRULE_filesSource,
 	} {
 		all[rule] = style{words: []int{nspl.NsplParserMODE}}
 	}

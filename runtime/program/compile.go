@@ -28,8 +28,8 @@ type program struct {
 	registers uint32
 	columns   []column
 	sites     []site
-	// headers tells that the program reads the headers of the frame.
-	headers, clock bool
+	// headers tells that the program reads the headers of the frame, and identifies that it reads its ids.
+	headers, identifies, clock bool
 }
 
 // site is an operation that row errors are attributed to.

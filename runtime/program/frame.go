@@ -63,6 +63,8 @@ type Frame struct {
 	Now int64
 	// Headers are those of the source records; nil where none are read.
 	Headers *header.Rows
+	// IDs has what row_id gives for each row; nil where that is not called.
+	IDs arrow.Array
 	Columns
 }
 

@@ -47,6 +47,11 @@ func (f functions) Now([]term) (term, error) {
 func (functions) UUIDV4([]term) (term, error) { return term{step: unique{version: 4}}, nil }
 func (functions) UUIDV7([]term) (term, error) { return term{step: unique{version: 7}}, nil }
 
+func (f functions) RowID([]term) (term, error) {
+	f.compiler.program.identifies = true
+	return term{step: rowIDs{}}, nil
+}
+
 func (functions) LeakSensitive(a []term) (term, error) {
 	return term{step: &identity{a[0].register}}, nil
 }

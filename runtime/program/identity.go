@@ -16,6 +16,14 @@ func (now) run(m *Machine, to *vector) *vector {
 	return to
 }
 
+// rowIDs gives the ids of the frame, so that all calls for a row agree.
+type rowIDs struct{}
+
+func (rowIDs) run(m *Machine, to *vector) *vector {
+	to.load(m.frame.IDs, datatype.KindString, false)
+	return to
+}
+
 // unique makes a new UUID of version 4 or 7 for every row.
 type unique struct{ version byte }
 

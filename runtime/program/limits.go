@@ -133,6 +133,9 @@ func (f *Frame) Halves() [][]int32 {
 // Take returns a frame of some rows, all of which are selected.
 func (f *Frame) Take(rows []int32) Frame {
 	taken := Frame{Rows: len(rows), Now: f.Now, Headers: f.Headers.Take(rows)}
+	if f.IDs != nil {
+		taken.IDs = columnar.Take(f.IDs, rows)
+	}
 	for source := revision.ColumnSource(0); source.Valid(); source++ {
 		columns := slices.Clone(*f.Of(source))
 		for i, column := range columns {

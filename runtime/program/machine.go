@@ -112,6 +112,9 @@ func (m *Machine) begin(frame *Frame, program *program) error {
 	if program.headers && (frame.Headers == nil || len(frame.Headers.Row) != frame.Rows) {
 		return misfit("the frame has no headers")
 	}
+	if program.identifies && (frame.IDs == nil || frame.IDs.Len() != frame.Rows) {
+		return misfit("the frame has no ids")
+	}
 	cells := int(program.registers) * frame.Rows
 	if m.step(cells / bytesPerStep); cells > maximumCells {
 		return ErrSplit

@@ -51,6 +51,7 @@ settings:
   - {flag: new-users-are-admins, type: bool, group: Access, default: "false", doc: "Makes CREATE USER grant ADMIN on the cluster, for scripts that do not use GRANT. Otherwise a new user has no rights."}
   - {flag: secrets-dir, type: path, group: Access, doc: "Directory of the secrets that clients and expressions name, each in a file DOMAIN/NAME."}
   - {flag: sink-folders, type: list, group: Access, doc: "Folder in which clients of TYPE FOLDER may write; may be repeated, or separated by commas. Without this setting they cannot write anywhere."}
+  - {flag: source-folders, type: list, group: Access, doc: "Folder in which FROM FILES may read; may be repeated, or separated by commas. Without this setting it cannot read any folder."}
   - {flag: host-identity-domains, type: list, group: Access, doc: "Domain whose clients may log in with the cloud identity of this host or pod; may be repeated, or separated by commas. Users with CHANGE on that domain can then use every right of the identity. Without this setting the server never looks for one."}
   - {flag: host-identity-endpoints, type: list, group: Access, doc: "Origin, such as https://storage.example.com, that may receive the host's token of Google or Azure, in addition to those clouds' own addresses; may be repeated, or separated by commas."}
   - {flag: audit-log, type: path, group: Access, doc: "File to which logins and changes are appended as JSON lines; it may be rotated by renaming. If it is not set or cannot be written, the lines go to standard error, whatever the log level."}

@@ -6,7 +6,7 @@ sinks:
     name: KAFKA
     doc: A Kafka topic.
     clients: [{field: Client, type: KAFKA}]
-    names: [{field: Topic, clause: TOPIC}]
+    names: [{field: Topic, clause: TOPIC}, {field: Positions, clause: EXACTLY ONCE USING TOPIC, optional: true}]
     mode: {field: Mode, offered: [NO_ACK, ACK]}
     codec: REQUIRED
     construction: FULL

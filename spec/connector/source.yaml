@@ -57,6 +57,17 @@ sources:
     metadata: [{name: table, type: STRING}, {name: operation, type: STRING}, {name: deleted, type: BOOL}, {name: offset, type: I64}, {name: timestamp, type: DATETIME}]
     codec: true
     placed: true
+  - variant: FileSource
+    name: FILES
+    owns_offsets: "true"
+    doc: Whole files in object storage or a folder.
+    clients: [{field: Client, by: Storage, types: [S3, GCS, AZURE_BLOB, FOLDER]}]
+    entities: [FILES]
+    mode: {field: Mode, offered: [ACK SEQUENTIAL, ACK PARALLEL]}
+    quiesce: [SUSPEND]
+    metadata: [{name: path, type: STRING}, {name: line, type: I64}]
+    codec: true
+    placed: true
   - variant: PulsarSource
     name: PULSAR
     backlog: true

@@ -6,8 +6,8 @@ enums:
     doc: The tag of the code of a function. Both mean the same subset of Roto.
     values: [{name: ROTO_0_11, doc: Roto 0.11.}, {name: ROTO_0_13, doc: Roto 0.13.}]
   - name: TextFormat
-    doc: Formats whose values are texts without types of their own.
-    values: [{name: CSV, doc: Rows of cells.}, {name: TEXT, doc: One value.}, {name: FORM, doc: The fields of an HTML form.}]
+    doc: Formats whose values are read as the types of a schema.
+    values: [{name: CSV, doc: Rows of cells.}, {name: TEXT, doc: One value.}, {name: FORM, doc: The fields of an HTML form.}, {name: PARQUET, doc: The columns of a file; only for FROM FILES.}]
 structs:
   - name: Schema
     kind: SCHEMA
@@ -113,7 +113,7 @@ structs:
     doc: A codec over RFC 5424 syslog records.
     fields: []
   - name: WireText
-    doc: A codec that reads texts as the types of its schema.
+    doc: A codec that reads texts or columns as the types of its schema.
     fields:
       - {name: Format, type: TextFormat, doc: The format.}
       - {name: Separator, type: "?string", when: {Format: [CSV]}, doc: "Between the cells, as written; a comma when absent."}

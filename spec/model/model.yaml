@@ -106,7 +106,7 @@ enums:
     doc: Where an Iceberg table keeps its files.
     values: [{name: S3, doc: Amazon S3.}, {name: GCS, doc: Google Cloud Storage.}, {name: AZURE_BLOB, doc: Azure Blob Storage.}]
   - name: ObjectStorage
-    doc: Where an emitter puts its objects.
+    doc: Where objects are kept.
     values: [{name: S3, doc: Amazon S3.}, {name: GCS, doc: Google Cloud Storage.}, {name: AZURE_BLOB, doc: Azure Blob Storage.}, {name: FOLDER, doc: A folder of the node.}]
   - name: Compression
     doc: How objects are compressed.

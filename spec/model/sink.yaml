@@ -13,7 +13,11 @@ structs:
     fields: [{name: Max, type: u64, bound: Count, min: 1, doc: Window.}, {name: Timeout, type: Duration, doc: Ambiguity bound.}, {name: Retry, type: Retry, doc: Infrastructure retry.}]
   - name: KafkaSink
     doc: TO KAFKA.
-    fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A KAFKA client.}, {name: Topic, type: string, pattern: external, doc: Verbatim topic.}, {name: Mode, type: SinkMode, doc: Publishing mode.}]
+    fields:
+      - {name: Client, type: string, ref: CLIENT, role: client, doc: A KAFKA client.}
+      - {name: Topic, type: string, pattern: external, doc: Verbatim topic.}
+      - {name: Mode, type: SinkMode, doc: Publishing mode.}
+      - {name: Positions, type: "?string", pattern: external, doc: The topic of EXACTLY ONCE; absent without that.}
   - name: NatsSink
     doc: TO NATS; a confirming mode publishes through JetStream.
     fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A NATS client.}, {name: Subject, type: string, pattern: external, doc: Verbatim subject.}, {name: Mode, type: SinkMode, doc: Publishing mode.}]

@@ -88,6 +88,16 @@ structs:
       - {name: Slot, type: string, pattern: external, doc: Verbatim replication slot.}
       - {name: WithoutSnapshot, type: bool, doc: The rows that the tables already have are not read.}
       - {name: Mode, type: SourceMode, only: [AckSequential, AckParallel], doc: ACK SEQUENTIAL or ACK PARALLEL.}
+  - name: FileSource
+    doc: FROM FILES, whole files in a folder or in object storage.
+    fields:
+      - {name: Storage, type: ObjectStorage, doc: Where the files are.}
+      - {name: Client, type: string, ref: CLIENT, role: client, doc: A client of the storage.}
+      - {name: Location, type: string, doc: Verbatim place below which the files lie.}
+      - {name: Match, type: "?string", doc: Pattern of their names below the location; absent for all.}
+      - {name: Every, type: "?Duration", doc: Time between listings; absent for one listing at each start.}
+      - {name: InTimeOrder, type: bool, doc: The order of the names is that of the rows' times.}
+      - {name: Mode, type: SourceMode, only: [AckSequential, AckParallel], doc: ACK SEQUENTIAL or ACK PARALLEL.}
   - name: PrometheusSource
     doc: FROM PROMETHEUS, a query.
     fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A PROMETHEUS client.}, {name: Query, type: string, doc: Verbatim query.}, {name: Every, type: Duration, doc: Time between queries.}]
@@ -212,6 +222,6 @@ structs:
       - {name: Routes, type: "[]SetRoute", min: 1, quiesce: ENTITY_PAUSE, aspect: routes, doc: At least one.}
 unions:
   - {name: SourceMode, doc: How a source delivers and acknowledges., variants: [AckSequential, AckParallel, NoAckSequential, NoAckParallel]}
-  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, HTTPSource, PrometheusSource, PulsarSource, RabbitMQSource, SQSSource, RedisSource, MQTTSource, ZeroMQSource, WebsocketsSource, SyslogSource, ClientSource, JetStreamSource, RedisStreamSource, PostgresSource]}
+  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, HTTPSource, PrometheusSource, PulsarSource, RabbitMQSource, SQSSource, RedisSource, MQTTSource, ZeroMQSource, WebsocketsSource, SyslogSource, ClientSource, JetStreamSource, RedisStreamSource, PostgresSource, FileSource]}
   - {name: Quiesce, doc: What the external source meets during a hold., variants: [QuiesceSuspend, QuiesceBuffer, QuiesceDrop, QuiesceReject]}
   - {name: Timestamp, doc: Event time of an ingestor., variants: [TimestampNow, TimestampAt]}

@@ -49,6 +49,7 @@ enums:
       - {name: NATS_STREAM, text: NATS STREAM, doc: A JetStream source.}
       - {name: REDIS_STREAM, text: REDIS STREAM, doc: A source that reads a Redis stream.}
       - {name: POSTGRES_PUBLICATION, text: POSTGRES PUBLICATION, doc: A source that captures the changes of PostgreSQL.}
+      - {name: FILES, text: FILES, doc: A source that reads files.}
   - name: BackupMode
     doc: What a backup leaves out or does not stop for.
     values: [{name: FULL, doc: Models and state in one cut.}, {name: WITHOUT_STATE, text: WITHOUT STATE, doc: Models only.}, {name: WITHOUT_PAUSE, text: WITHOUT PAUSE, doc: State without a common cut.}]

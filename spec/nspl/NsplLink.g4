@@ -40,6 +40,7 @@ ingestSource
     | jetStreamSource
     | redisStreamSource
     | postgresSource
+    | filesSource
     ;
 kafkaSource : KAFKA clientRef TOPIC externalName ( ',' externalName )* OFFSET BY kafkaOffset instances? tombstoneRule? ( MODE logMode )? ;
 tombstoneRule : ON TOMBSTONE ( SKIP_WORD | KEEP | FAIL ) ;
@@ -64,6 +65,10 @@ jetStreamSource
     ;
 redisStreamSource : REDIS STREAM clientRef KEY externalName GROUP externalName payloadField? instances? ( MODE logMode )? ;
 postgresSource : POSTGRES clientRef PUBLICATION externalName SLOT externalName ( WITHOUT SNAPSHOT )? ( MODE queueMode )? ;
+filesSource : FILES objectPlace fileMatch? listEvery? timeOrder? ( MODE queueMode )? ;
+fileMatch : MATCH QUOTED ;
+listEvery : EVERY duration ;
+timeOrder : IN TIME ORDER ;
 payloadField : FIELD externalName ;
 mqttSource
     : MQTT clientRef TOPIC externalName instances?
@@ -101,6 +106,7 @@ ingestorEntity
     | NATS ( SUBJECT | STREAM )
     | PROMETHEUS QUERY
     | POSTGRES PUBLICATION
+    | FILES
     | ZEROMQ SOCKET
     | HTTP ( POLL | ENDPOINT )
     | WEBSOCKETS ( ENDPOINT | CONNECTION )
@@ -151,7 +157,8 @@ codecSink
     | syslogSink
     | linesSink
     ;
-kafkaSink : KAFKA clientRef TOPIC externalName ( MODE brokerMode )? ;
+kafkaSink : KAFKA clientRef TOPIC externalName exactlyOnce? ( MODE brokerMode )? ;
+exactlyOnce : EXACTLY ONCE USING TOPIC externalName ;
 natsSink : NATS clientRef SUBJECT externalName MODE natsSinkMode ;
 pulsarSink : PULSAR clientRef TOPIC externalName ( MODE brokerMode )? ;
 rabbitmqSink : RABBITMQ clientRef QUEUE externalName ( MODE brokerMode )? ;

@@ -211,7 +211,7 @@ protobufCodec
     ;
 syslogCodec : SYSLOG TO SCHEMA schemaRef ;
 textCodec : textFormat TO SCHEMA schemaRef codecEncode? ;
-textFormat : CSV ( SEPARATOR QUOTED )? ( WITHOUT HEADER )? | TEXT | FORM ;
+textFormat : CSV ( SEPARATOR QUOTED )? ( WITHOUT HEADER )? | TEXT | FORM | PARQUET ;
 codecJaq
     : WITH JAQ TRANSFORMATIONS
       ( onIngestion onEmitting? | onEmitting ) jaqFuel?

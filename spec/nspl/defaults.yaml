@@ -1,7 +1,7 @@
 # What a clause becomes when it is left out. The text is read by the rule of the grammar, as if it stood there.
 # A released default never changes: `apply` would find every file that relies on it changed.
 defaults:
-  - {name: SourceMode, rule: logMode, text: ACK PARALLEL, without: "`MODE` of a Kafka, Pulsar, JetStream, Redis stream, PostgreSQL or MQTT source, and otherwise that of a RabbitMQ or SQS source. With an `ACK` mode, MQTT also gets `SESSION PERSISTENT QOS 1`"}
+  - {name: SourceMode, rule: logMode, text: ACK PARALLEL, without: "`MODE` of a Kafka, Pulsar, JetStream, Redis stream, PostgreSQL, file or MQTT source, and otherwise that of a RabbitMQ or SQS source. With an `ACK` mode, MQTT also gets `SESSION PERSISTENT QOS 1`"}
   - {name: EndpointMode, rule: endpointMode, text: ACK PARALLEL, without: "`MODE` of an endpoint"}
   - {name: QueueMode, rule: ackSequential, text: ACK SEQUENTIAL, without: "`MODE` of a RabbitMQ or SQS source, if its ingestor already reads a queue in this mode or a node is not upgraded yet"}
   - {name: SinkMode, rule: brokerMode, text: ACK PARALLEL, without: "`MODE` of a Kafka, Pulsar, RabbitMQ or Redis stream sink"}

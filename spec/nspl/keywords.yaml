@@ -48,7 +48,8 @@ added: [
   GRAPH, TRAFFIC, ERRORS, INSTANCE, PARTITIONS, PER, "NO",
   DAY, WEEK, MONTH, YEAR,
   ASOF, BEFORE, IDLE, JOIN, LAG, MISSING, WITHIN,
-  CACHE, PUBLICATION, REWIND, SLOT, SNAPSHOT
+  CACHE, PUBLICATION, REWIND, SLOT, SNAPSHOT,
+  EXACTLY, FILES, ONCE
 ]
 
 # Words that have their own token for the grammar's sake and are no keywords.

@@ -169,6 +169,9 @@ structs:
       - {name: Format, type: TextFormat, doc: The format.}
       - {name: Separator, type: u8, doc: Between the cells of CSV.}
       - {name: Header, type: bool, doc: The first row of CSV names the columns.}
+  - name: ParquetWire
+    doc: The columns of a Parquet file, found by the names of the schema. Only a source of files reads them.
+    fields: []
   - name: Codec
     doc: A conversion between payloads and rows.
     fields:
@@ -344,6 +347,14 @@ structs:
   - name: PostgresSource
     doc: Changes of the tables of a PostgreSQL publication.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Publication, type: string, doc: Publication.}, {name: Slot, type: string, doc: Replication slot.}, {name: WithoutSnapshot, type: bool, doc: The rows that the tables already have are not read.}]
+  - name: FileSource
+    doc: Whole files in a folder or in object storage.
+    fields:
+      - {name: Client, type: u32, doc: Index in Clients.}
+      - {name: Location, type: string, doc: Verbatim location.}
+      - {name: Match, type: string, doc: Pattern of the names below it; empty for all.}
+      - {name: Every, type: i64, doc: Nanoseconds from one listing to the next; 0 for one listing at each start.}
+      - {name: InTimeOrder, type: bool, doc: The source has an ordinary watermark.}
   - name: PrometheusSource
     doc: Instant queries of a Prometheus server.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Query, type: string, doc: PromQL.}, {name: Every, type: i64, doc: Nanoseconds of domain time from one query to the next.}]
@@ -578,7 +589,7 @@ structs:
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Collection, type: string, doc: Verbatim collection.}, {name: Conflict, type: "?Conflict", doc: Absent when a conflict fails the row.}, {name: MaxBatch, type: u64, doc: Rows of one command.}]
   - name: KafkaSink
     doc: Kafka topic.
-    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}]
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}, {name: Positions, type: string, doc: The topic of EXACTLY ONCE; empty without that.}]
   - name: RedisSink
     doc: Redis channel.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Channel, type: string, doc: Channel.}]
@@ -626,6 +637,7 @@ structs:
       - {name: Flush, type: Flush, doc: When buffered rows are published.}
       - {name: OnError, type: ErrorPolicy, doc: Failed rows.}
       - {name: GeneralError, type: ErrorAction, doc: Sink failures.}
+      - {name: Identifies, type: bool, doc: Its construction calls row_id.}
   - name: RelayNode
     doc: A relay's own entry in the node table.
     fields: [{name: Relay, type: u32, doc: Index in Relays.}]
@@ -663,8 +675,8 @@ structs:
       - {name: Nodes, type: "[]Node", doc: "Every node, also those placed elsewhere."}
       - {name: Resumes, type: u64, doc: How many of the latest STARTs in a row have kept the materialized rows.}
 unions:
-  - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire, TextWire]}
-  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource, ZeroMQSource, JetStreamSource, RedisStreamSource, SQSSource, PulsarSource, PostgresSource]}
+  - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire, TextWire, ParquetWire]}
+  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource, ZeroMQSource, JetStreamSource, RedisStreamSource, SQSSource, PulsarSource, PostgresSource, FileSource]}
   - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference, Join, Lookup]}
   - {name: LookupTarget, doc: The system that a lookup asks., variants: [PostgresLookup, RedisLookup, HTTPLookup]}
   - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink, RabbitMQSink, SentrySink, SyslogSink, MongoDBSink, ClickhouseSink, IcebergSink, ParquetSink, LinesSink, ZeroMQSink, RedisStreamSink, SQSSink, PulsarSink]}

@@ -69,6 +69,7 @@ structs:
       - {name: Write, type: u64, doc: The number of the last write; it grows within a reign. 0 in stores of releases 1 and 2.}
       - {name: Doubted, type: bool, doc: The store has lost its newest writes since.}
       - {name: Rewound, type: bool, doc: "Steps behind this one may have seen later results, so its outbox begins a new log. It ends with the next whole write."}
+      - {name: Restored, type: bool, doc: "It comes from an archive, and sinks may have seen later results. Its outbox begins a new log, but the stored results keep their positions. It ends likewise."}
   - name: Section
     doc: "Changes of a state: first entries go, then rows come."
     fields:

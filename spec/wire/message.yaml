@@ -670,6 +670,7 @@ structs:
       - {name: Sections, type: "[]Chunk", doc: As they are stored.}
       - {name: More, type: bool, doc: Another piece follows.}
       - {name: Rewound, type: bool, doc: As in checkpoint.Header.}
+      - {name: Restored, type: bool, doc: Likewise.}
   - name: StateWrite
     doc: Brings a replica a piece.
     fields:

@@ -372,6 +372,9 @@ func (r *resolver) decodes(path string, codec *Codec) {
 	if programs := codec.transformed(); programs != nil && programs.Ingestion == nil {
 		r.report.Add(path, &failure.CodecDirection{Codec: codec.Model.Name, Use: "decode", Clause: "ON INGESTION"})
 	}
+	if codec.isParquet() {
+		r.report.Add(path, &failure.MisplacedClause{Clause: "a PARQUET codec", Requirement: "needs FROM FILES, because it reads whole files"})
+	}
 }
 
 // decodesJSON checks the codec of a clause that gives rows as JSON objects.

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/connector"
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
+	"nervix/generated/function"
 	"nervix/generated/model"
 )
 
@@ -60,9 +61,13 @@ func (r *resolver) VisitEmitter(m *model.Emitter) Contract {
 // perPartition checks INSTANCES PER PARTITION. Some sinks have a name or a port that only one instance can have.
 func (r *resolver) perPartition(m *model.Emitter, branches []string) {
 	var requirement string
-	switch m.Sink.(type) {
+	switch sink := m.Sink.(type) {
 	case *model.ClientSink, *model.MQTTSink, *model.ZeroMQSink:
 		requirement = "requires another sink than CLIENT, MQTT or ZEROMQ"
+	case *model.KafkaSink:
+		if sink.Positions != nil {
+			requirement = "is not available with EXACTLY ONCE"
+		}
 	}
 	if len(branches) > 1 || slices.Contains(branches, "") {
 		requirement = "requires inputs of one branch"
@@ -208,4 +213,18 @@ func (r *resolver) text(path, name string, c *clause.Clause, around *frame, e mo
 	}
 	target := typing.Target{Field: typing.Field{Name: name, Facts: typing.Facts{Type: typing.Scalar(datatype.KindString)}}, External: true}
 	return typing.Value(r.report, r.environment(c, around), path, e, target)
+}
+
+// Identifies reports whether an emitter calls row_id.
+func Identifies(m *model.Emitter) (calls bool) {
+	model.Expressions(m, func(_ string, e model.Expression) {
+		model.WalkExpression("", e, func(_ string, part model.Expression) bool {
+			if call, is := part.(*model.Call); is {
+				called, known := function.Lookup(call.Function)
+				calls = calls || known && called.ID == function.RowID
+			}
+			return !calls
+		})
+	})
+	return calls
 }

@@ -97,7 +97,11 @@ func (r *resolver) incoming(m *model.Ingestor, use *connector.SourceUse) (*Codec
 	if codec == nil {
 		return nil, nil
 	}
-	r.decodes("codec", codec)
+	if _, is := m.Source.(*model.FileSource); is {
+		r.decodesFiles(codec)
+	} else {
+		r.decodes("codec", codec)
+	}
 	return codec, codec.Shape
 }
 

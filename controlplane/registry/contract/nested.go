@@ -99,6 +99,9 @@ func (c *codecCheck) nested(wire *model.WireJSONSchema) {
 
 // VisitWireText checks the separator, the encodings and the single field of TEXT.
 func (c *codecCheck) VisitWireText(m *model.WireText) Contract {
+	if m.Format == model.TextFormatParquet {
+		c.released("wire", "a PARQUET codec")
+	}
 	if m.Separator != nil {
 		if _, valid := csv.SeparatorOf(*m.Separator); !valid {
 			c.report.Add("wire.separator", &failure.OutOfRange{Subject: "SEPARATOR", Requirement: `must be one character of ASCII but a quote or a line end, or '\t'`})
@@ -118,6 +121,9 @@ func (c *codecCheck) VisitWireText(m *model.WireText) Contract {
 func (c *Codec) onlyDecodes() string {
 	if text, is := c.Model.Wire.(*model.WireText); is && text.Format == model.TextFormatForm {
 		return "FORM is only read"
+	}
+	if c.isParquet() {
+		return "TO PARQUET writes such files, and needs no codec"
 	}
 	if c.Wire != nil {
 		if i := slices.IndexFunc(c.Wire.Fields, func(field model.WireJSONField) bool { return field.Path != nil }); i >= 0 {

@@ -16,12 +16,48 @@ func (r *resolver) commit(path string, m model.CommitPolicy) {
 	r.atLeastOne(path+".max_size", "MAX SIZE", m.MaxSize.Bytes)
 }
 
+func (r *resolver) location(path string, storage model.ObjectStorage, text string) {
+	if _, fault := location.Parse(storage.String(), text); fault != "" {
+		r.report.Add(path, &failure.MisplacedClause{Clause: "LOCATION", Requirement: fault})
+	}
+}
+
+// files checks FROM FILES. The marks that other patterns have are refused, because they would silently match nothing.
+func (r *resolver) files(m *model.FileSource) {
+	r.released("source", "FROM FILES")
+	r.location("source.location", m.Storage, m.Location)
+	if m.Every != nil {
+		r.positive("source.every", "EVERY", m.Every.Nanoseconds)
+	}
+	switch {
+	case m.Match == nil:
+	case *m.Match == "" || strings.HasPrefix(*m.Match, "/"):
+		r.report.Add("source.match", &failure.MisplacedClause{Clause: "MATCH", Requirement: "must be a pattern of names relative to LOCATION, such as '**.csv'"})
+	case strings.ContainsAny(*m.Match, "[{"):
+		r.report.Add("source.match", &failure.MisplacedClause{Clause: "MATCH", Requirement: "knows only *, ** and ?; write ? for a bracket in a name"})
+	}
+}
+
+// decodesFiles checks the codec of FROM FILES.
+func (r *resolver) decodesFiles(codec *Codec) {
+	if codec.isParquet() {
+		return
+	}
+	if Extension(codec) == "" {
+		r.report.Add("codec", &failure.MisplacedClause{Clause: "FROM FILES", Requirement: "needs a JSON, CSV, PARQUET, text or SYSLOG codec"})
+	}
+	r.decodes("codec", codec)
+}
+
+func (c *Codec) isParquet() bool {
+	text, is := c.Model.Wire.(*model.WireText)
+	return is && text.Format == model.TextFormatParquet
+}
+
 // objects checks what TO PARQUET and TO LINES share.
 func (r *resolver) objects(storage model.ObjectStorage, m *model.Objects, columns []model.ColumnValue) {
 	r.commit("sink.objects.commit", m.Commit)
-	if _, fault := location.Parse(storage.String(), m.Location); fault != "" {
-		r.report.Add("sink.objects.location", &failure.MisplacedClause{Clause: "LOCATION", Requirement: fault})
-	}
+	r.location("sink.objects.location", storage, m.Location)
 	for i, level := range m.Partitions {
 		path := at("sink.objects", ".partitions", i)
 		r.external(path+".column", "the name of a partition", level.Column)

@@ -32,6 +32,8 @@ func (r *resolver) sink(m model.Sink) *connector.SinkUse {
 		r.change(conflictOf(m), use.Columns)
 	}
 	switch m := m.(type) {
+	case *model.KafkaSink:
+		r.exactlyOnce(m)
 	case *model.SQSSink:
 		r.fifo(m)
 	case *model.PostgresSink:
@@ -54,6 +56,19 @@ func (r *resolver) sink(m model.Sink) *connector.SinkUse {
 	default:
 	}
 	return use
+}
+
+func (r *resolver) exactlyOnce(m *model.KafkaSink) {
+	if m.Positions == nil {
+		return
+	}
+	r.released("sink.positions", "EXACTLY ONCE")
+	if _, is := m.Mode.(*model.SinkNoAck); is {
+		r.report.Add("sink.mode", &failure.MisplacedClause{Clause: "EXACTLY ONCE", Requirement: "needs an ACK mode; leave MODE out"})
+	}
+	if *m.Positions == m.Topic {
+		r.report.Add("sink.positions", &failure.MisplacedClause{Clause: "EXACTLY ONCE", Requirement: "needs a compacted topic of its own for the positions"})
+	}
 }
 
 // sinkMode checks the publishing mode of a sink that stores one.

@@ -49,6 +49,8 @@ func (r *resolver) source(m model.Source) *connector.SourceUse {
 		if m.Slot != "" && !slotName.MatchString(m.Slot) {
 			r.report.Add("source.slot", &failure.MisplacedClause{Clause: "SLOT", Requirement: "must be at most 63 small letters, digits and underscores"})
 		}
+	case *model.FileSource:
+		r.files(m)
 	default:
 	}
 	return use

@@ -27,9 +27,13 @@ func Rewind(graph *registry.Graph, s *statement.RewindIngestor) error {
 		if s.To != nil {
 			return refuse("to.text", "PostgreSQL keeps no earlier rows", "leave TO out, and it takes a new snapshot")
 		}
+	case *model.FileSource:
+		if s.To != nil {
+			return refuse("to.text", "files have no order of time", "leave TO out, and it reads all files; MATCH or FILTER WHERE can narrow them")
+		}
 	default:
 		return refuse("name", "FROM "+connector.UseSource(source).Name+" cannot read its records again",
-			"have the sender send them again; only POSTGRES, and KAFKA with OFFSET BY DOMAIN, go back by themselves")
+			"have the sender send them again; only POSTGRES, FILES, and KAFKA with OFFSET BY DOMAIN, go back by themselves")
 	}
 	return nil
 }

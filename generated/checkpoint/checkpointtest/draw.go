@@ -153,6 +153,7 @@ func DrawHeader(t *rapid.T, _ int) *checkpoint.Header {
 		Write:       rapid.Uint64().Draw(t, "Write"),
 		Doubted:     rapid.Bool().Draw(t, "Doubted"),
 		Rewound:     rapid.Bool().Draw(t, "Rewound"),
+		Restored:    rapid.Bool().Draw(t, "Restored"),
 	}
 }
 

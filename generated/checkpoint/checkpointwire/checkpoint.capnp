@@ -114,6 +114,9 @@ struct Header {
   rewound @6 :Bool;
   # Steps behind this one may have seen later results, so its outbox begins a new log. It ends with
   # the next whole write.
+  restored @7 :Bool;
+  # It comes from an archive, and sinks may have seen later results. Its outbox begins a new log,
+  # but the stored results keep their positions. It ends likewise.
 }
 
 struct Section {

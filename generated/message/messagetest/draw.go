@@ -1607,8 +1607,9 @@ func DrawStatePiece(t *rapid.T, depth int) *message.StatePiece {
 		Sections: canonicaltest.List(t, "Sections", 0, max(0, min(3, depth)), func() message.Chunk {
 			return *DrawChunk(t, depth-1)
 		}),
-		More:    rapid.Bool().Draw(t, "More"),
-		Rewound: rapid.Bool().Draw(t, "Rewound"),
+		More:     rapid.Bool().Draw(t, "More"),
+		Rewound:  rapid.Bool().Draw(t, "Rewound"),
+		Restored: rapid.Bool().Draw(t, "Restored"),
 	}
 }
 

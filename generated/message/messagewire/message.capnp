@@ -1131,6 +1131,8 @@ struct StatePiece {
   # Another piece follows.
   rewound @6 :Bool;
   # As in checkpoint.Header.
+  restored @7 :Bool;
+  # Likewise.
 }
 
 struct StateWrite {

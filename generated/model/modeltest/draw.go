@@ -356,7 +356,7 @@ func WireText() *rapid.Generator[*model.WireText] {
 // DrawWireText draws a value that nests freely for depth levels.
 func DrawWireText(t *rapid.T, depth int) *model.WireText {
 	v := &model.WireText{
-		Format: model.TextFormat(rapid.Uint8Range(0, 2).Draw(t, "Format")),
+		Format: model.TextFormat(rapid.Uint8Range(0, 3).Draw(t, "Format")),
 	}
 	switch v.Format {
 	case model.TextFormatCsv:
@@ -2259,6 +2259,9 @@ func DrawKafkaSink(t *rapid.T, depth int) *model.KafkaSink {
 		Client: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Client"),
 		Topic:  rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Topic"),
 		Mode:   DrawSinkMode(t, depth-1),
+		Positions: canonicaltest.Pointer(t, "Positions", true, func() string {
+			return rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Positions")
+		}),
 	}
 }
 
@@ -3044,6 +3047,37 @@ func DrawPostgresSource(t *rapid.T, depth int) *model.PostgresSource {
 		Publication:     rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Publication"),
 		Slot:            rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Slot"),
 		WithoutSnapshot: rapid.Bool().Draw(t, "WithoutSnapshot"),
+		Mode: func() model.SourceMode {
+			switch rapid.IntRange(0, 1).Draw(t, "Mode") {
+			case 0:
+				return DrawAckSequential(t, depth-1)
+			default:
+				return DrawAckParallel(t, depth-1)
+			}
+		}(),
+	}
+}
+
+// FileSource draws values of any shape.
+func FileSource() *rapid.Generator[*model.FileSource] {
+	return rapid.Custom(func(t *rapid.T) *model.FileSource {
+		return DrawFileSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawFileSource draws a value that nests freely for depth levels.
+func DrawFileSource(t *rapid.T, depth int) *model.FileSource {
+	return &model.FileSource{
+		Storage:  model.ObjectStorage(rapid.Uint8Range(0, 3).Draw(t, "Storage")),
+		Client:   rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Client"),
+		Location: canonicaltest.Text().Draw(t, "Location"),
+		Match: canonicaltest.Pointer(t, "Match", true, func() string {
+			return canonicaltest.Text().Draw(t, "Match")
+		}),
+		Every: canonicaltest.Maybe(t, "Every", depth > 0, func() *model.Duration {
+			return DrawDuration(t, depth-1)
+		}),
+		InTimeOrder: rapid.Bool().Draw(t, "InTimeOrder"),
 		Mode: func() model.SourceMode {
 			switch rapid.IntRange(0, 1).Draw(t, "Mode") {
 			case 0:
@@ -3927,7 +3961,7 @@ func Source() *rapid.Generator[model.Source] {
 
 // DrawSource draws a value that nests freely for depth levels.
 func DrawSource(t *rapid.T, depth int) model.Source {
-	variants := 17
+	variants := 18
 	if depth <= 0 {
 		variants = 6
 	}
@@ -3963,6 +3997,8 @@ func DrawSource(t *rapid.T, depth int) model.Source {
 	case 14:
 		return DrawPostgresSource(t, depth-1)
 	case 15:
+		return DrawFileSource(t, depth-1)
+	case 16:
 		return DrawRabbitMQSource(t, depth-1)
 	default:
 		return DrawSQSSource(t, depth-1)

@@ -24,13 +24,15 @@ enum ScriptLanguage {
 }
 
 enum TextFormat {
-  # Formats whose values are texts without types of their own.
+  # Formats whose values are read as the types of a schema.
   csv @0;
   # Rows of cells.
   text @1;
   # One value.
   form @2;
   # The fields of an HTML form.
+  parquet @3;
+  # The columns of a file; only for FROM FILES.
 }
 
 enum Scope {
@@ -391,7 +393,7 @@ enum IcebergStorage {
 }
 
 enum ObjectStorage {
-  # Where an emitter puts its objects.
+  # Where objects are kept.
   s3 @0;
   # Amazon S3.
   gcs @1;
@@ -636,7 +638,7 @@ struct WireSyslog {
 }
 
 struct WireText {
-  # A codec that reads texts as the types of its schema.
+  # A codec that reads texts or columns as the types of its schema.
   format @0 :TextFormat;
   # The format.
   separatorPresent @1 :Bool;
@@ -1718,6 +1720,10 @@ struct KafkaSink {
   # Verbatim topic.
   mode @2 :SinkMode;
   # Publishing mode.
+  positionsPresent @3 :Bool;
+  # Whether positions has a value.
+  positions @4 :Text;
+  # The topic of EXACTLY ONCE; absent without that.
 }
 
 struct NatsSink {
@@ -2211,6 +2217,26 @@ struct PostgresSource {
   # ACK SEQUENTIAL or ACK PARALLEL.
 }
 
+struct FileSource {
+  # FROM FILES, whole files in a folder or in object storage.
+  storage @0 :ObjectStorage;
+  # Where the files are.
+  client @1 :Text;
+  # A client of the storage.
+  location @2 :Text;
+  # Verbatim place below which the files lie.
+  matchPresent @3 :Bool;
+  # Whether match has a value.
+  match @4 :Text;
+  # Pattern of their names below the location; absent for all.
+  every @5 :Duration;
+  # Time between listings; absent for one listing at each start.
+  inTimeOrder @6 :Bool;
+  # The order of the names is that of the rows' times.
+  mode @7 :SourceMode;
+  # ACK SEQUENTIAL or ACK PARALLEL.
+}
+
 struct PrometheusSource {
   # FROM PROMETHEUS, a query.
   client @0 :Text;
@@ -2688,6 +2714,7 @@ struct Source {
     jetStreamSource @15 :JetStreamSource;
     redisStreamSource @16 :RedisStreamSource;
     postgresSource @17 :PostgresSource;
+    fileSource @18 :FileSource;
   }
 }
 

@@ -914,6 +914,16 @@ func DrawTextWire(t *rapid.T, _ int) *revision.TextWire {
 	}
 }
 
+// ParquetWire gives the only value there is.
+func ParquetWire() *rapid.Generator[*revision.ParquetWire] {
+	return rapid.Just(&revision.ParquetWire{})
+}
+
+// DrawParquetWire gives the only value there is.
+func DrawParquetWire(*rapid.T, int) *revision.ParquetWire {
+	return &revision.ParquetWire{}
+}
+
 // Codec draws values of any shape.
 func Codec() *rapid.Generator[*revision.Codec] {
 	return rapid.Custom(func(t *rapid.T) *revision.Codec {
@@ -1673,6 +1683,24 @@ func DrawPostgresSource(t *rapid.T, _ int) *revision.PostgresSource {
 		Publication:     canonicaltest.Text().Draw(t, "Publication"),
 		Slot:            canonicaltest.Text().Draw(t, "Slot"),
 		WithoutSnapshot: rapid.Bool().Draw(t, "WithoutSnapshot"),
+	}
+}
+
+// FileSource draws values of any shape.
+func FileSource() *rapid.Generator[*revision.FileSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.FileSource {
+		return DrawFileSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawFileSource draws a value that nests freely for depth levels.
+func DrawFileSource(t *rapid.T, _ int) *revision.FileSource {
+	return &revision.FileSource{
+		Client:      rapid.Uint32().Draw(t, "Client"),
+		Location:    canonicaltest.Text().Draw(t, "Location"),
+		Match:       canonicaltest.Text().Draw(t, "Match"),
+		Every:       rapid.Int64().Draw(t, "Every"),
+		InTimeOrder: rapid.Bool().Draw(t, "InTimeOrder"),
 	}
 }
 
@@ -2486,8 +2514,9 @@ func KafkaSink() *rapid.Generator[*revision.KafkaSink] {
 // DrawKafkaSink draws a value that nests freely for depth levels.
 func DrawKafkaSink(t *rapid.T, _ int) *revision.KafkaSink {
 	return &revision.KafkaSink{
-		Client: rapid.Uint32().Draw(t, "Client"),
-		Topic:  canonicaltest.Text().Draw(t, "Topic"),
+		Client:    rapid.Uint32().Draw(t, "Client"),
+		Topic:     canonicaltest.Text().Draw(t, "Topic"),
+		Positions: canonicaltest.Text().Draw(t, "Positions"),
 	}
 }
 
@@ -2690,6 +2719,7 @@ func DrawEmitter(t *rapid.T, depth int) *revision.Emitter {
 		Flush:        *DrawFlush(t, depth-1),
 		OnError:      *DrawErrorPolicy(t, depth-1),
 		GeneralError: revision.ErrorAction(rapid.Uint8Range(0, 2).Draw(t, "GeneralError")),
+		Identifies:   rapid.Bool().Draw(t, "Identifies"),
 	}
 }
 
@@ -2891,9 +2921,9 @@ func CodecWire() *rapid.Generator[revision.CodecWire] {
 
 // DrawCodecWire draws a value that nests freely for depth levels.
 func DrawCodecWire(t *rapid.T, depth int) revision.CodecWire {
-	variants := 6
+	variants := 7
 	if depth <= 0 {
-		variants = 5
+		variants = 6
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "CodecWire") {
 	case 0:
@@ -2906,6 +2936,8 @@ func DrawCodecWire(t *rapid.T, depth int) revision.CodecWire {
 		return DrawSyslogWire(t, depth-1)
 	case 4:
 		return DrawTextWire(t, depth-1)
+	case 5:
+		return DrawParquetWire(t, depth-1)
 	default:
 		return DrawProtobufWire(t, depth-1)
 	}
@@ -2920,9 +2952,9 @@ func Source() *rapid.Generator[revision.Source] {
 
 // DrawSource draws a value that nests freely for depth levels.
 func DrawSource(t *rapid.T, depth int) revision.Source {
-	variants := 17
+	variants := 18
 	if depth <= 0 {
-		variants = 16
+		variants = 17
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Source") {
 	case 0:
@@ -2957,6 +2989,8 @@ func DrawSource(t *rapid.T, depth int) revision.Source {
 		return DrawPulsarSource(t, depth-1)
 	case 15:
 		return DrawPostgresSource(t, depth-1)
+	case 16:
+		return DrawFileSource(t, depth-1)
 	default:
 		return DrawClientSource(t, depth-1)
 	}

@@ -930,6 +930,11 @@ struct TextWire {
   # The first row of CSV names the columns.
 }
 
+struct ParquetWire {
+  # The columns of a Parquet file, found by the names of the schema. Only a source of files reads
+  # them.
+}
+
 struct Codec {
   # A conversion between payloads and rows.
   name @0 :Text;
@@ -1407,6 +1412,20 @@ struct PostgresSource {
   # Replication slot.
   withoutSnapshot @3 :Bool;
   # The rows that the tables already have are not read.
+}
+
+struct FileSource {
+  # Whole files in a folder or in object storage.
+  client @0 :UInt32;
+  # Index in Clients.
+  location @1 :Text;
+  # Verbatim location.
+  match @2 :Text;
+  # Pattern of the names below it; empty for all.
+  every @3 :Int64;
+  # Nanoseconds from one listing to the next; 0 for one listing at each start.
+  inTimeOrder @4 :Bool;
+  # The source has an ordinary watermark.
 }
 
 struct PrometheusSource {
@@ -1949,6 +1968,8 @@ struct KafkaSink {
   # Index in Clients.
   topic @1 :Text;
   # Topic.
+  positions @2 :Text;
+  # The topic of EXACTLY ONCE; empty without that.
 }
 
 struct RedisSink {
@@ -2077,6 +2098,8 @@ struct Emitter {
   # Failed rows.
   generalError @10 :ErrorAction;
   # Sink failures.
+  identifies @11 :Bool;
+  # Its construction calls row_id.
 }
 
 struct RelayNode {
@@ -2206,6 +2229,7 @@ struct CodecWire {
     protobufWire @4 :ProtobufWire;
     syslogWire @5 :SyslogWire;
     textWire @6 :TextWire;
+    parquetWire @7 :ParquetWire;
   }
 }
 
@@ -2231,6 +2255,7 @@ struct Source {
     sqsSource @15 :SQSSource;
     pulsarSource @16 :PulsarSource;
     postgresSource @17 :PostgresSource;
+    fileSource @18 :FileSource;
   }
 }
 

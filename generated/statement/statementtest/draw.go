@@ -868,7 +868,7 @@ func CreateModel() *rapid.Generator[*statement.CreateModel] {
 func DrawCreateModel(t *rapid.T, depth int) *statement.CreateModel {
 	return &statement.CreateModel{
 		IfNotExists: rapid.Bool().Draw(t, "IfNotExists"),
-		Entity:      statement.Entity(rapid.Uint8Range(0, 18).Draw(t, "Entity")),
+		Entity:      statement.Entity(rapid.Uint8Range(0, 19).Draw(t, "Entity")),
 		Model:       modeltest.DrawModel(t, depth-1),
 		OrReplace:   rapid.Bool().Draw(t, "OrReplace"),
 		Short: canonicaltest.Maybe(t, "Short", depth > 0, func() *statement.Abbreviation {
@@ -943,7 +943,7 @@ func AlterModel() *rapid.Generator[*statement.AlterModel] {
 // DrawAlterModel draws a value that nests freely for depth levels.
 func DrawAlterModel(t *rapid.T, depth int) *statement.AlterModel {
 	return &statement.AlterModel{
-		Entity: statement.Entity(rapid.Uint8Range(0, 18).Draw(t, "Entity")),
+		Entity: statement.Entity(rapid.Uint8Range(0, 19).Draw(t, "Entity")),
 		Key:    *modeltest.DrawKey(t, depth-1),
 		Operations: canonicaltest.List(t, "Operations", 1, max(1, min(3, depth)), func() statement.Operation {
 			return DrawOperation(t, depth-1)
@@ -962,7 +962,7 @@ func DropModel() *rapid.Generator[*statement.DropModel] {
 // DrawDropModel draws a value that nests freely for depth levels.
 func DrawDropModel(t *rapid.T, depth int) *statement.DropModel {
 	return &statement.DropModel{
-		Entity:   statement.Entity(rapid.Uint8Range(0, 18).Draw(t, "Entity")),
+		Entity:   statement.Entity(rapid.Uint8Range(0, 19).Draw(t, "Entity")),
 		Key:      *modeltest.DrawKey(t, depth-1),
 		IfExists: rapid.Bool().Draw(t, "IfExists"),
 	}
@@ -1186,7 +1186,7 @@ func ShowCreate() *rapid.Generator[*statement.ShowCreate] {
 // DrawShowCreate draws a value that nests freely for depth levels.
 func DrawShowCreate(t *rapid.T, depth int) *statement.ShowCreate {
 	return &statement.ShowCreate{
-		Entity: statement.Entity(rapid.Uint8Range(0, 18).Draw(t, "Entity")),
+		Entity: statement.Entity(rapid.Uint8Range(0, 19).Draw(t, "Entity")),
 		Key:    *modeltest.DrawKey(t, depth-1),
 	}
 }
@@ -1269,7 +1269,7 @@ func DescribeModel() *rapid.Generator[*statement.DescribeModel] {
 // DrawDescribeModel draws a value that nests freely for depth levels.
 func DrawDescribeModel(t *rapid.T, depth int) *statement.DescribeModel {
 	return &statement.DescribeModel{
-		Entity: statement.Entity(rapid.Uint8Range(0, 18).Draw(t, "Entity")),
+		Entity: statement.Entity(rapid.Uint8Range(0, 19).Draw(t, "Entity")),
 		Key:    *modeltest.DrawKey(t, depth-1),
 		Bindings: canonicaltest.List(t, "Bindings", 0, max(0, min(3, depth)), func() statement.BranchBinding {
 			return *DrawBranchBinding(t, depth-1)

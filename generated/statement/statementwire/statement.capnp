@@ -83,6 +83,8 @@ enum Entity {
   # A source that reads a Redis stream.
   postgresPublication @18;
   # A source that captures the changes of PostgreSQL.
+  files @19;
+  # A source that reads files.
 }
 
 enum BackupMode {

@@ -29,6 +29,8 @@ func Name(plan *revision.Codec) string {
 		return syslog.Name
 	case *revision.TextWire:
 		return wire.Format.String()
+	case *revision.ParquetWire:
+		return "PARQUET"
 	}
 	return ""
 }
@@ -42,7 +44,7 @@ func Textual(plan *revision.Codec) bool {
 		return wire.Format != revision.DocumentFormatCbor
 	case *revision.SyslogWire, *revision.TextWire:
 		return true
-	case *revision.AvroWire, *revision.ProtobufWire:
+	case *revision.AvroWire, *revision.ProtobufWire, *revision.ParquetWire:
 	}
 	return false
 }

@@ -15,6 +15,7 @@ type fixtures struct{ suite *testing.T }
 
 // Package application has the tests of producers and consumers.
 func (fixtures) ClientSource() SourceFixture { return nil }
+func (fixtures) FileSource() SourceFixture   { return nil }
 func (fixtures) ClientSink() SinkFixture     { return nil }
 
 // connecting lets the wrapper of a fixture keep Connect. It is nil for a sink that did not open.
