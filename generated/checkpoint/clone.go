@@ -15,6 +15,27 @@ func (v *Offsets) Clone() *Offsets {
 		c.Others[i] = *v.Others[i].Clone()
 	}
 	c.Capture = v.Capture.Clone()
+	c.Files = v.Files.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Files) Clone() *Files {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Open = append(v.Open[:0:0], v.Open...)
+	c.Digests = append(v.Digests[:0:0], v.Digests...)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *OpenFile) Clone() *OpenFile {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 

@@ -20,6 +20,9 @@ func (v *Offsets) WireSize() canonical.Size {
 	if v.Capture != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 6))
 	}
+	if v.Files != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 7))
+	}
 	return size
 }
 

@@ -20,6 +20,12 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*checkpoint.Offsets).Equal,
 		})
 	})
+	t.Run("Files", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.Files(), canonical.SizeOf(3, 2), checkpoint.FilesToWire, checkpoint.FilesFromWire, (*checkpoint.Files).Equal, (*checkpoint.Files).Clone))
+	})
+	t.Run("OpenFile", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.OpenFile(), canonical.SizeOf(3, 2), checkpoint.OpenFileToWire, checkpoint.OpenFileFromWire, (*checkpoint.OpenFile).Equal, (*checkpoint.OpenFile).Clone))
+	})
 	t.Run("Capture", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.Capture(), canonical.SizeOf(7, 2), checkpoint.CaptureToWire, checkpoint.CaptureFromWire, (*checkpoint.Capture).Equal, (*checkpoint.Capture).Clone))
 	})

@@ -21,7 +21,32 @@ func (a *Offsets) Equal(b *Offsets) bool {
 		a.Cursor == b.Cursor &&
 		equalCheckpointOffsetsLists(a.Others, b.Others) &&
 		a.Rewind == b.Rewind &&
-		a.Capture.Equal(b.Capture)
+		a.Capture.Equal(b.Capture) &&
+		a.Files.Equal(b.Files)
+}
+
+// Equal compares all fields deeply.
+func (a *Files) Equal(b *Files) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Log == b.Log &&
+		a.Next == b.Next &&
+		equalCheckpointOpenFileLists(a.Open, b.Open) &&
+		bytes.Equal(a.Digests, b.Digests) &&
+		a.Follows == b.Follows
+}
+
+// Equal compares all fields deeply.
+func (a *OpenFile) Equal(b *OpenFile) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.Version == b.Version &&
+		a.Size == b.Size &&
+		a.First == b.First &&
+		a.Settled == b.Settled
 }
 
 // Equal compares all fields deeply.
@@ -178,6 +203,15 @@ func equalCheckpointPartitionOffsetLists(a, b []PartitionOffset) bool {
 
 //go:noinline
 func equalCheckpointOffsetsLists(a, b []Offsets) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalCheckpointOpenFileLists(a, b []OpenFile) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
 		same = a[i].Equal(&b[i])

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "4be202e72f2341422e00b99d0570fa090427cd5b5097030344f584566d581bba"
+const Fingerprint = "dbe2fbfdd21be29c29afa1a705534c305c40f834ed6f53405c1ec7d40d8c5464"
 
 var releases = [...]string{
 	"65f4ef5864b516f74a9a8fa3e17a4937ce8d3e5df27b08b923d7b67ff946c5f9",

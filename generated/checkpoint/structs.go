@@ -25,6 +25,38 @@ type Offsets struct {
 	Rewind uint64
 	// Capture: The position in the changes of a database. Its Topic names the slot.
 	Capture *Capture
+	// Files: How far a source of files has come.
+	Files *Files
+}
+
+// Files: The files that a source has begun and finished.
+type Files struct {
+	// Log: The ID of the log of their records.
+	Log uint64
+	// Next: No file that is not listed in Open begins below this offset.
+	Next int64
+	// Open: Those that are begun, in the order of their offsets.
+	Open []OpenFile
+	// Digests: Entries of 24 bytes: the digest of a finished file, then since when it is absent, in
+	// Unix seconds and little-endian. 0 is a file that is present, and -1 one that is forgotten. The
+	// last entry of a digest counts.
+	Digests []byte
+	// Follows: Digests go on behind those of the record that was saved before.
+	Follows bool
+}
+
+// OpenFile: One version of a file of which records may have been delivered.
+type OpenFile struct {
+	// Name: Its path below the location.
+	Name string
+	// Version: What its store tells it from other versions by.
+	Version string
+	// Size: In bytes.
+	Size int64
+	// First: The offset of its first record.
+	First int64
+	// Settled: The number of its leading records that are settled.
+	Settled int64
 }
 
 // Capture: How far the changes of a PostgreSQL database are settled.

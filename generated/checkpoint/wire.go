@@ -27,6 +27,10 @@ func OffsetsToWire(e *canonical.Encoder, v *Offsets) {
 		CaptureToWire(e, v.Capture)
 		e.Leave()
 	}
+	if v.Files != nil && e.Enter("files", 6, canonical.SizeOf(3, 2)) {
+		FilesToWire(e, v.Files)
+		e.Leave()
+	}
 }
 
 // OffsetsFromWire reads the wire form of the record.
@@ -55,6 +59,56 @@ func OffsetsFromWire(d *canonical.Decoder, v *Offsets) {
 		CaptureFromWire(d, v.Capture)
 		d.Leave()
 	}
+	if d.Has(6) && d.Enter("files", 6) {
+		v.Files = new(Files)
+		FilesFromWire(d, v.Files)
+		d.Leave()
+	}
+}
+
+// FilesToWire fills the wire form of the record.
+func FilesToWire(e *canonical.Encoder, v *Files) {
+	e.Uint64(0, v.Log)
+	e.Int64(8, v.Next)
+	if e.List("open", 0, len(v.Open), canonical.SizeOf(3, 2)) {
+		for i := 0; e.Element(i); i++ {
+			OpenFileToWire(e, &v.Open[i])
+		}
+	}
+	e.Bytes("digests", 1, v.Digests)
+	e.Bool(128, v.Follows)
+}
+
+// FilesFromWire reads the wire form of the record.
+func FilesFromWire(d *canonical.Decoder, v *Files) {
+	v.Log = d.Uint64(0)
+	v.Next = d.Int64(8)
+	if n := d.List("open", 0); n > 0 {
+		v.Open = make([]OpenFile, n)
+		for i := 0; d.Element(i); i++ {
+			OpenFileFromWire(d, &v.Open[i])
+		}
+	}
+	v.Digests = d.Bytes("digests", 1)
+	v.Follows = d.Bool(128)
+}
+
+// OpenFileToWire fills the wire form of the record.
+func OpenFileToWire(e *canonical.Encoder, v *OpenFile) {
+	e.Text("name", 0, v.Name)
+	e.Text("version", 1, v.Version)
+	e.Int64(0, v.Size)
+	e.Int64(8, v.First)
+	e.Int64(16, v.Settled)
+}
+
+// OpenFileFromWire reads the wire form of the record.
+func OpenFileFromWire(d *canonical.Decoder, v *OpenFile) {
+	v.Name = d.Text("name", 0)
+	v.Version = d.Text("version", 1)
+	v.Size = d.Int64(0)
+	v.First = d.Int64(8)
+	v.Settled = d.Int64(16)
 }
 
 // CaptureToWire fills the wire form of the record.

@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "213f7c509a98ae3545465ebfe74be7d8379ab26e4fd530e14990151c76a5b03b"
+const Fingerprint = "68fe0be5e2e84b574844e7bfa491a7ac220be80c79fcf8281381db1c38e19a9a"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "0f64388ce69fbc2aa4b768c6f38d1bfa0cc9af336f2a082926fac635fc6615a2"

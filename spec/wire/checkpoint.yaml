@@ -20,6 +20,23 @@ structs:
       - {name: Others, type: "[]Offsets", doc: Those of the further topics of the source.}
       - {name: Rewind, type: u64, doc: Number of the last REWIND INGESTOR that they have had; 0 for none.}
       - {name: Capture, type: "?Capture", doc: The position in the changes of a database. Its Topic names the slot.}
+      - {name: Files, type: "?Files", doc: How far a source of files has come.}
+  - name: Files
+    doc: The files that a source has begun and finished.
+    fields:
+      - {name: Log, type: u64, doc: The ID of the log of their records.}
+      - {name: Next, type: i64, doc: No file that is not listed in Open begins below this offset.}
+      - {name: Open, type: "[]OpenFile", doc: "Those that are begun, in the order of their offsets."}
+      - {name: Digests, type: bytes, doc: "Entries of 24 bytes: the digest of a finished file, then since when it is absent, in Unix seconds and little-endian. 0 is a file that is present, and -1 one that is forgotten. The last entry of a digest counts."}
+      - {name: Follows, type: bool, doc: Digests go on behind those of the record that was saved before.}
+  - name: OpenFile
+    doc: One version of a file of which records may have been delivered.
+    fields:
+      - {name: Name, type: string, doc: Its path below the location.}
+      - {name: Version, type: string, doc: What its store tells it from other versions by.}
+      - {name: Size, type: i64, doc: In bytes.}
+      - {name: First, type: i64, doc: The offset of its first record.}
+      - {name: Settled, type: i64, doc: The number of its leading records that are settled.}
   - name: Capture
     doc: How far the changes of a PostgreSQL database are settled.
     fields:

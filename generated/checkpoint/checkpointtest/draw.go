@@ -34,6 +34,47 @@ func DrawOffsets(t *rapid.T, depth int) *checkpoint.Offsets {
 		Capture: canonicaltest.Maybe(t, "Capture", depth > 0, func() *checkpoint.Capture {
 			return DrawCapture(t, depth-1)
 		}),
+		Files: canonicaltest.Maybe(t, "Files", depth > 0, func() *checkpoint.Files {
+			return DrawFiles(t, depth-1)
+		}),
+	}
+}
+
+// Files draws values of any shape.
+func Files() *rapid.Generator[*checkpoint.Files] {
+	return rapid.Custom(func(t *rapid.T) *checkpoint.Files {
+		return DrawFiles(t, canonicaltest.Depth)
+	})
+}
+
+// DrawFiles draws a value that nests freely for depth levels.
+func DrawFiles(t *rapid.T, depth int) *checkpoint.Files {
+	return &checkpoint.Files{
+		Log:  rapid.Uint64().Draw(t, "Log"),
+		Next: rapid.Int64().Draw(t, "Next"),
+		Open: canonicaltest.List(t, "Open", 0, max(0, min(3, depth)), func() checkpoint.OpenFile {
+			return *DrawOpenFile(t, depth-1)
+		}),
+		Digests: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Digests"),
+		Follows: rapid.Bool().Draw(t, "Follows"),
+	}
+}
+
+// OpenFile draws values of any shape.
+func OpenFile() *rapid.Generator[*checkpoint.OpenFile] {
+	return rapid.Custom(func(t *rapid.T) *checkpoint.OpenFile {
+		return DrawOpenFile(t, canonicaltest.Depth)
+	})
+}
+
+// DrawOpenFile draws a value that nests freely for depth levels.
+func DrawOpenFile(t *rapid.T, _ int) *checkpoint.OpenFile {
+	return &checkpoint.OpenFile{
+		Name:    canonicaltest.Text().Draw(t, "Name"),
+		Version: canonicaltest.Text().Draw(t, "Version"),
+		Size:    rapid.Int64().Draw(t, "Size"),
+		First:   rapid.Int64().Draw(t, "First"),
+		Settled: rapid.Int64().Draw(t, "Settled"),
 	}
 }
 

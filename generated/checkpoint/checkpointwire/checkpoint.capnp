@@ -26,6 +26,38 @@ struct Offsets {
   # Number of the last REWIND INGESTOR that they have had; 0 for none.
   capture @9 :Capture;
   # The position in the changes of a database. Its Topic names the slot.
+  files @10 :Files;
+  # How far a source of files has come.
+}
+
+struct Files {
+  # The files that a source has begun and finished.
+  log @0 :UInt64;
+  # The ID of the log of their records.
+  next @1 :Int64;
+  # No file that is not listed in Open begins below this offset.
+  open @2 :List(OpenFile);
+  # Those that are begun, in the order of their offsets.
+  digests @3 :Data;
+  # Entries of 24 bytes: the digest of a finished file, then since when it is absent, in Unix
+  # seconds and little-endian. 0 is a file that is present, and -1 one that is forgotten. The last
+  # entry of a digest counts.
+  follows @4 :Bool;
+  # Digests go on behind those of the record that was saved before.
+}
+
+struct OpenFile {
+  # One version of a file of which records may have been delivered.
+  name @0 :Text;
+  # Its path below the location.
+  version @1 :Text;
+  # What its store tells it from other versions by.
+  size @2 :Int64;
+  # In bytes.
+  first @3 :Int64;
+  # The offset of its first record.
+  settled @4 :Int64;
+  # The number of its leading records that are settled.
 }
 
 struct Capture {
