@@ -45,6 +45,9 @@ func (f *Field) HoldDocuments() {
 	f.Verbatim, f.Document = true, true
 }
 
+// Plain reports whether the type of the field alone tells how its values are written.
+func (f *Field) Plain() bool { return !f.Verbatim && !f.Decimal && !f.Date && f.Epoch == 0 }
+
 // Expected describes a value of the field on the wire, for failures.
 func (f *Field) Expected() string {
 	switch {

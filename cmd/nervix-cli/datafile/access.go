@@ -9,6 +9,8 @@ import (
 	"unicode"
 
 	"nervix/generated/failure"
+	"nervix/runtime/codec/file"
+	textcodec "nervix/runtime/codec/text"
 )
 
 // accessColumns are those of an access log. host is the virtual host where a line begins with one, and the client otherwise.
@@ -42,8 +44,8 @@ func (in *Input) accessTable() *textTable {
 		table.rare[column.Name] = true
 	}
 	var cells []cell
-	for at, size := 0, 1; size > 0 && at < pieceBytes; at += size {
-		cells, size, _ = table.scan(in.text[at:], in.ended, cells[:0])
+	for at, size := 0, 1; size > 0 && at < file.PieceBytes; at += size {
+		cells, size, _ = table.scan(in.Text[at:], in.Ended, cells[:0])
 		for i := usualColumns; i < len(cells); i++ {
 			if len(cells[i].Text) > 0 {
 				delete(table.rare, table.names[i])
@@ -61,7 +63,7 @@ var (
 )
 
 func (a *accessLog) scan(text []byte, ended bool, to []cell) ([]cell, int, error) {
-	line, size := firstLine(text, ended)
+	line, size := file.FirstLine(text, ended)
 	if len(bytes.TrimSpace(line)) == 0 {
 		return to, size, nil
 	}
@@ -151,7 +153,7 @@ func parties(text []byte) (prefix, host, client, user []byte) {
 // hostOf returns a name or an address without its port; nil for any other text.
 func hostOf(text []byte) []byte {
 	name, port, has := bytes.Cut(text, []byte(":"))
-	if digits, rest := leadingDigits(port); has && (len(digits) == 0 || len(rest) > 0) {
+	if digits, rest := textcodec.LeadingDigits(port); has && (len(digits) == 0 || len(rest) > 0) {
 		if last := bytes.LastIndexByte(text, ':'); isAddress(text) || isAddress(bytes.Trim(text[:last], "[]")) || isAddress(bytes.Trim(text, "[]")) {
 			return text
 		}

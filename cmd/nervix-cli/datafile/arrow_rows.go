@@ -1,9 +1,6 @@
 package datafile
 
 import (
-	"cmp"
-	"errors"
-	"io"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -11,6 +8,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
 )
@@ -19,24 +17,13 @@ import (
 type arrowRows struct {
 	in      *Input
 	members []member
-	// batch is read up to row, by step rows at a time.
-	batch     arrowBatch
-	row, step int
 	// parts has the rows of the piece for each field that has a member.
-	parts []arrowPart
-	group records
+	parts []file.Part
+	group file.Collector
 
 	filler *filler
 	// builders has a single column for each field.
 	builders []*codec.Columns
-}
-
-// arrowPart is some rows of a column.
-type arrowPart struct {
-	values arrow.Array
-	// times has the zone of the dates and times that name none.
-	times *Times
-	spell appender
 }
 
 // cutArrow cuts the rows into columns, or without a filler into JSON objects.
@@ -44,19 +31,22 @@ func (in *Input) cutArrow(fields []revision.WireField, f *filler) (Cutter, error
 	if err := in.openArrow(); err != nil {
 		return nil, err
 	}
-	members, err := in.match(in.batches.names(), fields)
+	members, err := in.match(in.batchNames(), fields)
 	if err != nil {
 		return nil, err
 	}
-	described, _ := in.batches.schema.Metadata().GetValue(pandasKey)
-	in.tellOfPandas(cmp.Or(in.batches.pandas, described))
-	for _, column := range in.batches.opaque {
-		if slices.ContainsFunc(members, func(m member) bool { return in.batches.schema.Field(m.column).Name == column.ColumnPath()[0] }) {
+	in.tellOfPandas(in.batches.Pandas)
+	for _, column := range in.batches.Opaque {
+		if slices.ContainsFunc(members, func(m member) bool { return in.batches.Schema.Field(m.column).Name == column.ColumnPath()[0] }) {
 			in.notice("'%s' has the type %s of Parquet, which is read as the base64 of its bytes", column.Path(), column.LogicalType())
 		}
 	}
-	in.batches.parquet.only(members)
-	a := &arrowRows{in: in, members: members, parts: make([]arrowPart, len(fields)), filler: f}
+	var wanted []int
+	for _, m := range members {
+		wanted = append(wanted, m.column)
+	}
+	next := in.batches.Cut(wanted)
+	a := &arrowRows{in: in, members: members, parts: make([]file.Part, len(fields)), filler: f}
 	fill := a.objects
 	if f != nil {
 		f.bind(members)
@@ -68,11 +58,12 @@ func (in *Input) cutArrow(fields []revision.WireField, f *filler) (Cutter, error
 		}
 	}
 	return func() (piece Piece, err error) {
-		err = in.guarded(func() error {
-			rows, err := a.advance()
+		err = in.Guarded(string(in.Format), func() error {
+			values, rows, err := next()
 			if err == nil {
+				a.take(values)
 				piece.Payloads = fill(rows)
-				in.lines += rows
+				in.Passed += rows
 			}
 			return err
 		})
@@ -80,76 +71,39 @@ func (in *Input) cutArrow(fields []revision.WireField, f *filler) (Cutter, error
 	}, nil
 }
 
-// columnBytes is about the most that the columns of a piece hold.
-const columnBytes = 1 << 20
-
-// advance makes the parts of the next piece, and returns the number of their rows.
-func (a *arrowRows) advance() (rows int, err error) {
-	table := a.in.batches
-	for a.row == a.batch.rows {
-		if a.batch, err = table.next(); errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
-			err = io.EOF
-		}
-		if a.row = 0; err != nil {
-			return 0, err
-		}
-		width := 1
-		for _, m := range a.members {
-			width += sizeOf(a.batch.columns[m.column].Data()) / max(1, a.batch.rows)
-		}
-		a.step = min(max(1, columnBytes/width), pieceRecords)
-	}
-	rows = min(a.step, a.batch.rows-a.row)
-	for _, m := range a.members {
-		p := arrowPart{values: columnar.Slice(table.column(a.batch, m.column), a.row, a.row+rows), times: &a.in.options.Times}
-		if a.in.day != "" && m.field.Name == a.in.day {
-			p.times = new(Times)
+// take makes the parts of a piece from the values of each member.
+func (a *arrowRows) take(columns []arrow.Array) {
+	for i, m := range a.members {
+		values, how := columns[i], file.Spelling{}
+		if times := &a.in.options.Times; times.Zone != nil && (a.in.day == "" || m.field.Name != a.in.day) {
+			how.Zone = times.inZone
 		}
 		if slices.Contains(a.in.carried, m.field.Name) {
-			p.values = carry(p.values)
-		} else if m.field.Type != revision.WireTypeObject && isDocument(p.values.DataType()) { // a field of text takes its spelling
-			p.values = p.values.(array.ExtensionArray).Storage()
+			values = carry(values)
+		} else if m.field.Type != revision.WireTypeObject && file.IsDocument(values.DataType()) { // a field of text takes its spelling
+			values = values.(array.ExtensionArray).Storage()
 		}
-		p.spell = table.appender(p.values, m.column, p.times)
-		a.parts[m.index] = p
+		a.parts[m.index] = a.in.batches.Part(values, m.column, how)
 	}
-	a.row += rows
-	return rows, nil
-}
-
-// sizeOf estimates the bytes that values have without a dictionary.
-func sizeOf(values arrow.ArrayData) (size int) {
-	if values.DataType().ID() == arrow.DICTIONARY && values.Len() > 0 {
-		size = sizeOf(values.Dictionary()) / max(1, values.Dictionary().Len()) * values.Len()
-	}
-	for _, buffer := range values.Buffers() {
-		if buffer != nil {
-			size += buffer.Len()
-		}
-	}
-	for _, child := range values.Children() {
-		size += sizeOf(child)
-	}
-	return size
 }
 
 func (a *arrowRows) appendObject(to []byte, row int) []byte {
 	from := len(to)
 	for i := range a.members {
 		m := &a.members[i]
-		to = a.parts[m.index].spell(append(to, m.key...), row)
+		to = a.parts[m.index].Append(append(to, m.key...), row)
 	}
 	return closeObject(to, from)
 }
 
 func (a *arrowRows) objects(rows int) connector.Payloads {
-	a.group.reset()
+	a.group.Reset()
 	for row := range rows {
-		from := len(a.group.made)
-		a.group.made = a.appendObject(a.group.made, row)
-		a.group.add(a.group.made[from:], connector.Start{Lines: a.in.lines + row})
+		from := len(a.group.Made)
+		a.group.Made = a.appendObject(a.group.Made, row)
+		a.group.Add(a.group.Made[from:], connector.Start{Lines: a.in.Passed + row})
 	}
-	return a.group.piece(false).Payloads
+	return a.group.Piece(false).Payloads
 }
 
 func (a *arrowRows) columns(rows int) connector.Payloads {
@@ -157,7 +111,7 @@ func (a *arrowRows) columns(rows int) connector.Payloads {
 	columns, failed := make([]arrow.Array, len(f.sources)), []int(nil)
 	for i := range f.sources {
 		if s := &f.sources[i]; s.plain() {
-			columns[i] = a.parts[i].as(s.field, f.shape.Field(i).Type)
+			columns[i] = a.parts[i].As(s.field, f.shape.Field(i).Type)
 		}
 		if columns[i] == nil {
 			columns[i], failed = a.spelled(i, rows, failed)
@@ -170,7 +124,7 @@ func (a *arrowRows) columns(rows int) connector.Payloads {
 	kept := make([]int32, 0, rows)
 	for row := range rows {
 		if _, is := slices.BinarySearch(failed, row); is {
-			f.refuse(a.appendObject(nil, row), a.in.lines+row)
+			f.refuse(a.appendObject(nil, row), a.in.Passed+row)
 		} else {
 			kept = append(kept, int32(row))
 		}
@@ -187,10 +141,10 @@ func (a *arrowRows) spelled(field, rows int, failed []int) (arrow.Array, []int) 
 		to.Begin()
 		value := s.constant
 		if s.member != nil {
-			f.value = a.parts[field].spell(f.value[:0], row)
+			f.value = a.parts[field].Append(f.value[:0], row)
 			value = f.value
 		}
-		if !f.spelled(s, value, a.in.lines+row+1, to, column) {
+		if !f.spelled(s, value, a.in.Passed+row+1, to, column) {
 			to.Rollback()
 			to.Null(column, row)
 			failed = append(failed, row)

@@ -9,7 +9,6 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
-	"github.com/apache/arrow-go/v18/arrow/extensions"
 	"github.com/apache/arrow-go/v18/arrow/ipc"
 	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/apache/arrow-go/v18/parquet"
@@ -17,6 +16,7 @@ import (
 	"github.com/apache/arrow-go/v18/parquet/pqarrow"
 
 	"nervix/generated/revision"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/columnar"
 )
 
@@ -27,14 +27,6 @@ const (
 	// mostParts bounds the small batches that wait: each keeps the columns alive that it was cut from.
 	mostParts = 256
 )
-
-// documentType is arrow.json, which Parquet stores as its type JSON.
-var documentType, _ = extensions.NewJSONType(arrow.BinaryTypes.String) // it fails only for what is no text
-
-func isDocument(t arrow.DataType) bool {
-	_, is := t.(*extensions.JSONType)
-	return is
-}
 
 // batchWriter joins small batches, and writes them as Arrow or Parquet.
 type batchWriter struct {
@@ -62,7 +54,7 @@ func newBatchWriter(o *Output, table Table) *batchWriter {
 		case table.Fields[i].Type == revision.WireTypeObject && table.Fields[i].RFC3339:
 			fields[i].Type = arrow.FixedWidthTypes.Timestamp_us
 		case table.Schema.Fields[i].Document && fields[i].Type.ID() == arrow.STRING:
-			fields[i].Type = documentType
+			fields[i].Type = file.DocumentType
 		}
 		fields[i].Name = table.Fields[i].Name
 	}
@@ -122,7 +114,7 @@ func repeats(parts []arrow.Array) bool {
 	for _, part := range parts {
 		p := newPacker(part.DataType())
 		p.read(part.Data())
-		for row := 0; row < part.Len() && rows < pieceRecords; row, rows = row+1, rows+1 {
+		for row := 0; row < part.Len() && rows < file.PieceRecords; row, rows = row+1, rows+1 {
 			value = p.pack(value[:0], row)
 			seen[string(value)] = true
 		}
@@ -181,7 +173,7 @@ func (w *batchWriter) flush() error {
 // typed gives the parts of a column the type that it has in the file.
 func (w *batchWriter) typed(i int, parts []arrow.Array) ([]arrow.Array, error) {
 	t := w.schema.Field(i).Type
-	if _, nested := t.(arrow.NestedType); !nested && !w.carried[i] && !isDocument(t) && w.fields[i].Type != revision.WireTypeObject {
+	if _, nested := t.(arrow.NestedType); !nested && !w.carried[i] && !file.IsDocument(t) && w.fields[i].Type != revision.WireTypeObject {
 		return parts, nil
 	}
 	whole, err := columnar.Concat(parts)
@@ -189,8 +181,8 @@ func (w *batchWriter) typed(i int, parts []arrow.Array) ([]arrow.Array, error) {
 	case err != nil:
 	case w.carried[i]:
 		whole = uncarry(whole, t)
-	case isDocument(t):
-		whole = array.NewExtensionArrayWithStorage(documentType, whole)
+	case file.IsDocument(t):
+		whole = array.NewExtensionArrayWithStorage(file.DocumentType, whole)
 	case w.fields[i].Type != revision.WireTypeObject:
 	case w.fields[i].RFC3339:
 		whole, err = anyInstants(whole.(*array.String))
@@ -215,7 +207,7 @@ func plainTexts(values *array.String) arrow.Array {
 
 // anyInstants returns a column of verbatim instants in microseconds, which hold every year.
 func anyInstants(values *array.String) (arrow.Array, error) {
-	times := array.NewTimestampBuilder(allocator, arrow.FixedWidthTypes.Timestamp_us.(*arrow.TimestampType))
+	times := array.NewTimestampBuilder(memory.DefaultAllocator, arrow.FixedWidthTypes.Timestamp_us.(*arrow.TimestampType))
 	for row := range values.Len() {
 		if values.IsNull(row) {
 			times.AppendNull()
@@ -230,7 +222,7 @@ func anyInstants(values *array.String) (arrow.Array, error) {
 	return times.NewArray(), nil
 }
 
-// anyInstant reads what appendTime writes, whose year may have a sign or more than four digits.
+// anyInstant reads an instant of a file.Part, whose year may have a sign or more than four digits.
 func anyInstant(text string) (time.Time, bool) {
 	end := strings.IndexByte(text[min(1, len(text)):], '-') + 1
 	year, err := strconv.Atoi(text[:end])

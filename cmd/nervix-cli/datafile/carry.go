@@ -13,6 +13,8 @@ import (
 	"github.com/apache/arrow-go/v18/parquet/pqarrow"
 
 	"nervix/generated/datatype"
+	"nervix/runtime/codec"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/columnar"
 	"nervix/runtime/text/csv"
 )
@@ -31,12 +33,12 @@ func (f *Inference) Carry(inputs []*Input, outputs []Format) {
 		if in.batches == nil {
 			continue
 		}
-		names := in.batches.names()
+		names := in.batchNames()
 		for i, c := range f.Columns {
 			if column := csv.Find(names, c.Name); in.inFolder(c.Name) || column >= 0 && !in.carries(column) {
 				types[i] = append(types[i], nil)
 			} else if column >= 0 {
-				types[i] = append(types[i], in.batches.typeAt(column))
+				types[i] = append(types[i], in.batches.TypeAt(column))
 			}
 		}
 	}
@@ -57,14 +59,14 @@ func (c Column) Carrier() (Column, bool) {
 }
 
 func (in *Input) carries(column int) bool {
-	t, name := in.batches.typeAt(column), in.batches.schema.Field(column).Name
-	for _, opaque := range in.batches.opaque {
+	t, name := in.batches.TypeAt(column), in.batches.Schema.Field(column).Name
+	for _, opaque := range in.batches.Opaque {
 		if opaque.ColumnPath()[0] == name {
 			return false
 		}
 	}
 	switch id := t.ID(); {
-	case in.batches.int96[column], arrow.IsInteger(id), id == arrow.FLOAT32, id == arrow.FLOAT64, id == arrow.BOOL, id == arrow.STRING, id == arrow.LARGE_STRING:
+	case in.batches.Int96[column], arrow.IsInteger(id), id == arrow.FLOAT32, id == arrow.FLOAT64, id == arrow.BOOL, id == arrow.STRING, id == arrow.LARGE_STRING:
 		return false
 	}
 	return packable(t, in.options.Times.Zone != nil)
@@ -121,7 +123,7 @@ func carrierOf(t arrow.DataType) datatype.Type {
 // carry returns values as those of their carrier. A text is base64, because a STRING must be UTF-8.
 func carry(values arrow.Array) arrow.Array {
 	if carrier := carrierOf(values.DataType()); carrier.Kind != datatype.KindString {
-		return array.MakeFromData(retyped(values.Data(), columnar.ArrowType(carrier)))
+		return array.MakeFromData(file.Retyped(values.Data(), columnar.ArrowType(carrier)))
 	}
 	p, offsets := newPacker(values.DataType()), make([]int32, values.Len()+1)
 	p.read(values.Data())
@@ -129,7 +131,10 @@ func carry(values arrow.Array) arrow.Array {
 	for row := range values.Len() {
 		packed = p.pack(packed[:0], row)
 		texts = base64.RawStdEncoding.AppendEncode(texts, packed)
-		offsets[row+1] = int32(withinBound(len(texts)))
+		if len(texts) > codec.MaximumText {
+			panic("a column is too large") // see Guarded
+		}
+		offsets[row+1] = int32(len(texts))
 	}
 	return columnar.Strings(values.Len(), nil, offsets, texts)
 }
@@ -138,7 +143,7 @@ func carry(values arrow.Array) arrow.Array {
 func uncarry(carrier arrow.Array, t arrow.DataType) arrow.Array {
 	texts, is := carrier.(*array.String)
 	if !is {
-		return array.MakeFromData(retyped(carrier.Data(), t))
+		return array.MakeFromData(file.Retyped(carrier.Data(), t))
 	}
 	p := newPacker(t)
 	var packed []byte

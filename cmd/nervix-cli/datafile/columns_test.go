@@ -15,9 +15,11 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/ipc"
+	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/datatype"
+	"nervix/runtime/codec/file"
 )
 
 func pick[T any](random *rand.Rand, from ...T) T { return from[random.IntN(len(from))] }
@@ -148,7 +150,7 @@ func TestTypedColumnsGiveWhatTheirJSONGives(t *testing.T) {
 		{arrow.BinaryTypes.LargeString, texts},
 		{&arrow.DictionaryType{IndexType: arrow.PrimitiveTypes.Int8, ValueType: arrow.BinaryTypes.String}, texts},
 		{arrow.BinaryTypes.Binary, `"eA==" ""`},
-		{documentType, `"{\"a\":1}" "2" "null"`},
+		{file.DocumentType, `"{\"a\":1}" "2" "null"`},
 		{arrow.FixedWidthTypes.Date32, "0 -5 20000 2932896"},
 		{arrow.FixedWidthTypes.Timestamp_ms, "0 -1 1772359200123 253402214400000"},
 		{&arrow.TimestampType{Unit: arrow.Microsecond}, "0 -1 1792895400000000"},
@@ -163,18 +165,18 @@ func TestTypedColumnsGiveWhatTheirJSONGives(t *testing.T) {
 			kind := pick(random, kinds...)
 			fields, choices = append(fields, arrow.Field{Name: name, Type: kind.of, Nullable: true}), append(choices, strings.Fields(kind.values+" null"))
 		}
-		var file bytes.Buffer
-		writer := ipc.NewWriter(&file)
+		var stream bytes.Buffer
+		writer := ipc.NewWriter(&stream)
 		for range 5 {
 			var rows []string
 			for range 1 + random.IntN(9) {
 				rows = append(rows, fmt.Sprintf(`{"a":%s,"b":%s,"c":%s}`, pick(random, choices[0]...), pick(random, choices[1]...), pick(random, choices[2]...)))
 			}
-			batch, _, err := array.RecordFromJSON(allocator, arrow.NewSchema(fields, nil), strings.NewReader("["+strings.Join(rows, ",")+"]"))
+			batch, _, err := array.RecordFromJSON(memory.DefaultAllocator, arrow.NewSchema(fields, nil), strings.NewReader("["+strings.Join(rows, ",")+"]"))
 			require.NoError(t, err)
 			require.NoError(t, writer.Write(batch))
 		}
 		require.NoError(t, writer.Close())
-		return bytes.ReplaceAll(file.Bytes(), []byte("BAD"), []byte("\xa9-\xc3"))
+		return bytes.ReplaceAll(stream.Bytes(), []byte("BAD"), []byte("\xa9-\xc3"))
 	})
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"nervix/runtime/codec/file"
+	textcodec "nervix/runtime/codec/text"
 	"nervix/runtime/text/csv"
 )
 
@@ -17,7 +19,7 @@ func (d *delimited) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 	to, size, err := d.Scan(text, ended, to)
 	if err != nil {
 		// The next line is likelier a row than the rest of this one.
-		_, size = firstLine(text, ended)
+		_, size = file.FirstLine(text, ended)
 	}
 	if csv.Blank(to) {
 		return to[:0], size, err
@@ -42,7 +44,7 @@ func distinct(names []string, taken map[string]bool) []string {
 }
 
 func isNumber(text string) bool {
-	_, is := appendNumber(nil, []byte(text))
+	_, is := textcodec.AppendNumber(nil, []byte(text))
 	return is
 }
 

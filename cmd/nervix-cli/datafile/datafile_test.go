@@ -18,6 +18,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/extensions"
 	"github.com/apache/arrow-go/v18/arrow/ipc"
+	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 	"pgregory.net/rapid"
@@ -25,7 +26,9 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/codec/json"
+	textcodec "nervix/runtime/codec/text"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -197,12 +200,12 @@ func TestArrowValuesWithoutATypePassUnchanged(t *testing.T) {
 		{Name: "money", Type: &arrow.Decimal128Type{Precision: 20, Scale: 2}},
 		{Name: "price", Type: &arrow.Decimal128Type{Precision: 20, Scale: 2}},
 	}, nil)
-	batch, _, err := array.RecordFromJSON(allocator, schema, strings.NewReader(`[{"list":[1,null],"until":"9999-12-31","id":"c332f15a-0000-4000-8000-000000000000","n":"9007199254740993","money":"-123456789012345678.91","price":"0.10"}]`))
+	batch, _, err := array.RecordFromJSON(memory.DefaultAllocator, schema, strings.NewReader(`[{"list":[1,null],"until":"9999-12-31","id":"c332f15a-0000-4000-8000-000000000000","n":"9007199254740993","money":"-123456789012345678.91","price":"0.10"}]`))
 	require.NoError(t, err)
 	var stream bytes.Buffer
 	writer := ipc.NewWriter(&stream, ipc.WithSchema(schema))
 	require.NoError(t, errors.Join(writer.Write(batch), writer.Close()))
-	id, _ := typeOf(extensions.NewUUIDType())
+	id, _ := file.TypeOf(extensions.NewUUIDType())
 	require.Equal(t, text, id)
 	got, failures, err := asJSON(t.Context(), &stream, "")
 	require.NoError(t, err)
@@ -237,7 +240,7 @@ func TestEveryFormatGivesBackWhatWasWritten(t *testing.T) {
 			lines = fmt.Appendf(lines, `{"i":%d,"u":%d,"f":%g,"small":%d,"b":%t`, rapid.Int64().Draw(t, "i"), rapid.Uint64().Draw(t, "u"),
 				rapid.Float64().Draw(t, "f"), rapid.Int8().Draw(t, "small"), rapid.Bool().Draw(t, "b"))
 			if rapid.Bool().Draw(t, "all") {
-				value := appendText(nil, texts.Draw(t, "text"))
+				value := textcodec.AppendString(nil, texts.Draw(t, "text"))
 				lines = fmt.Appendf(lines, `,"Some text":%[1]s,"list":[%[1]s,""],"at":"1969-12-31T23:59:59.000000001Z"`, value)
 			}
 			lines = append(lines, "}\n"...)

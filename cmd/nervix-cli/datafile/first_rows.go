@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"nervix/generated/revision"
+	"nervix/runtime/codec/file"
+	textcodec "nervix/runtime/codec/text"
 	"nervix/runtime/text/csv"
 )
 
@@ -40,12 +42,12 @@ var (
 
 func kindOf(cell string) cellKind {
 	_, isInstant := wholeStamp([]byte(cell))
-	switch _, isTruth := parseTruth([]byte(cell)); {
+	switch _, isTruth := textcodec.Truth([]byte(cell)); {
 	case new(Options).isNull([]byte(cell), 0):
 		return noKind
 	case isInstant || anyDate.MatchString(cell):
 		return timeKind
-	case isNumber(cell) || anyNumber.MatchString(cell) || infinityOf([]byte(cell)) != "":
+	case isNumber(cell) || anyNumber.MatchString(cell) || textcodec.Infinity([]byte(cell)) != "":
 		return numberKind
 	case isTruth:
 		return truthKind
@@ -149,7 +151,7 @@ func (h head) fault(at, end int, separator byte) (int, []byte) {
 func (h head) rows(at int, separator byte) []row {
 	var rows []row
 	scanner := &delimited{csv.Scanner{Separator: separator, NoQuotes: h.noQuotes}}
-	for parted := false; len(rows) < 3*sniffedLines; {
+	for parted := false; len(rows) < 3*file.SniffedLines; {
 		cells, size, err := scanner.scan(h.text[at:], h.ended, nil)
 		if at += size; size == 0 {
 			break

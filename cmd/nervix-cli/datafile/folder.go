@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"nervix/generated/revision"
+	textcodec "nervix/runtime/codec/text"
 )
 
 // folder is a part of a path such as country=de, under which Hive and Spark keep the rows with that value.
@@ -63,7 +64,7 @@ func (in *Input) folderValue(field revision.WireField) []byte {
 func (in *Input) folderMembers(fields []revision.WireField) (members []byte) {
 	for _, field := range fields {
 		if value := in.folderValue(field); value != nil {
-			members = append(append(appendText(append(members, ','), field.Name), ':'), value...)
+			members = append(append(textcodec.AppendString(append(members, ','), field.Name), ':'), value...)
 		}
 	}
 	return members[min(1, len(members)):]

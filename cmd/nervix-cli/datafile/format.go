@@ -2,7 +2,6 @@ package datafile
 
 import (
 	"bytes"
-	"compress/bzip2"
 	"io"
 	"path/filepath"
 	"slices"
@@ -14,6 +13,7 @@ import (
 	"github.com/ulikunitz/xz"
 
 	"nervix/generated/failure"
+	"nervix/runtime/codec/file"
 )
 
 // Format is the layout of a file. The empty one is found from the name or the content.
@@ -24,8 +24,8 @@ const (
 	JSON    Format = "json"
 	CSV     Format = "csv"
 	TSV     Format = "tsv"
-	Arrow   Format = "arrow"
-	Parquet Format = "parquet"
+	Arrow   Format = file.Arrow
+	Parquet Format = file.Parquet
 	// Access is the common or combined log format of web servers.
 	Access Format = "access"
 	// Text makes a row of each line.
@@ -46,87 +46,28 @@ var byExtension = map[string]Format{
 	".arrow": Arrow, ".arrows": Arrow, ".feather": Arrow, ".ipc": Arrow, ".parquet": Parquet, ".pq": Parquet,
 }
 
-// compression is read by its first bytes, and written by the extension.
-type compression struct {
-	extension string
-	magic     []string
-	read      func(io.Reader) (io.Reader, error)
-	write     func(io.Writer) (io.WriteCloser, error) // nil if it is only read
+// packers write the compressions, by their extensions.
+var packers = map[string]func(io.Writer) (io.WriteCloser, error){
+	".gz":  func(w io.Writer) (io.WriteCloser, error) { return gzip.NewWriter(w), nil },
+	".zst": func(w io.Writer) (io.WriteCloser, error) { return zstd.NewWriter(w, zstd.WithEncoderConcurrency(1)) },
+	".xz":  func(w io.Writer) (io.WriteCloser, error) { return xz.NewWriter(w) },
+	".lz4": func(w io.Writer) (io.WriteCloser, error) { return lz4.NewWriter(w), nil },
 }
 
-var compressions = []compression{
-	{
-		".gz",
-		[]string{"\x1f\x8b"},
-		func(r io.Reader) (io.Reader, error) { return gzip.NewReader(r) },
-		func(w io.Writer) (io.WriteCloser, error) { return gzip.NewWriter(w), nil },
-	},
-	{
-		".zst",
-		[]string{"\x28\xb5\x2f\xfd", "\x50\x2a\x4d\x18"}, // pzstd begins with a skippable frame
-		func(r io.Reader) (io.Reader, error) { return zstd.NewReader(r, zstd.WithDecoderConcurrency(1)) },
-		func(w io.Writer) (io.WriteCloser, error) { return zstd.NewWriter(w, zstd.WithEncoderConcurrency(1)) },
-	},
-	{
-		".xz",
-		[]string{"\xfd7zXZ\x00"},
-		func(r io.Reader) (io.Reader, error) { return xz.NewReader(r) },
-		func(w io.Writer) (io.WriteCloser, error) { return xz.NewWriter(w) },
-	},
-	{
-		".lz4",
-		[]string{"\x04\x22\x4d\x18"},
-		func(r io.Reader) (io.Reader, error) { return lz4.NewReader(r), nil },
-		func(w io.Writer) (io.WriteCloser, error) { return lz4.NewWriter(w), nil },
-	},
-	{".bz2", []string{"BZh91AY", "BZh81AY", "BZh71AY", "BZh61AY", "BZh51AY", "BZh41AY", "BZh31AY", "BZh21AY", "BZh11AY"}, func(r io.Reader) (io.Reader, error) { return bzip2.NewReader(r), nil }, nil},
-}
-
-// byName returns what the name of a file tells: its format, and its compression or nil.
-func byName(path string) (Format, *compression) {
+// byName returns what the name of a file tells: its format, and the extension of its compression, if any.
+func byName(path string) (_ Format, packed string) {
 	path = strings.ToLower(path)
-	for i := range compressions {
-		if rest, is := strings.CutSuffix(path, compressions[i].extension); is {
-			return byExtension[filepath.Ext(rest)], &compressions[i]
-		}
+	if last := filepath.Ext(path); slices.ContainsFunc(file.Compressions, func(c file.Compression) bool { return c.Extension == last }) {
+		packed = last
 	}
-	return byExtension[filepath.Ext(path)], nil
-}
-
-// compressionOf returns the compression that a file begins with; nil for none.
-func compressionOf(head []byte) *compression {
-	for i := range compressions {
-		if slices.ContainsFunc(compressions[i].magic, func(magic string) bool { return bytes.HasPrefix(head, []byte(magic)) }) {
-			return &compressions[i]
-		}
-	}
-	return nil
-}
-
-const (
-	parquetMagic     = "PAR1\x15"
-	arrowFileMagic   = "ARROW1\x00\x00"
-	arrowStreamMagic = "\xff\xff\xff\xff"
-	// sniffedLines are looked at for the format: a title may stand before the first record.
-	sniffedLines = 10
-)
-
-// binaryFormat returns the format that the first bytes of a file name; empty for text.
-func binaryFormat(head []byte) Format {
-	switch {
-	case bytes.HasPrefix(head, []byte(parquetMagic)):
-		return Parquet
-	case bytes.HasPrefix(head, []byte(arrowFileMagic)), bytes.HasPrefix(head, []byte(arrowStreamMagic)):
-		return Arrow
-	}
-	return ""
+	return byExtension[filepath.Ext(strings.TrimSuffix(path, packed))], packed
 }
 
 // textFormat guesses the format from the first lines.
 func (in *Input) textFormat() Format {
 	count := 0
-	for text := in.text; len(text) > 0 && count < sniffedLines; {
-		line, size := firstLine(text, true)
+	for text := in.Text; len(text) > 0 && count < file.SniffedLines; {
+		line, size := file.FirstLine(text, true)
 		if text, line = text[size:], bytes.TrimSpace(line); len(line) == 0 {
 			continue
 		}
@@ -142,8 +83,8 @@ func (in *Input) textFormat() Format {
 	if count == 0 {
 		return JSON
 	}
-	switch l := findLayout(in.text, true, CSV, nil, &in.options); {
-	case l.isTable(in.text):
+	switch l := findLayout(in.Text, true, CSV, nil, &in.options); {
+	case l.isTable(in.Text):
 		return CSV
 	case l.mayBeTable():
 		in.tabular = true

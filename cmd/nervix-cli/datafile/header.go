@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"nervix/generated/revision"
+	"nervix/runtime/codec/file"
+	textcodec "nervix/runtime/codec/text"
 )
 
 // layout is how a table begins.
@@ -33,7 +35,7 @@ type layout struct {
 // findLayout finds the separator and the row that names the columns. wanted are the fields that tell it from a title.
 func findLayout(text []byte, ended bool, format Format, wanted []revision.WireField, o *Options) layout {
 	separators, start := ",;\t|", 0
-	if line, size := firstLine(text, ended); len(line) == len("sep=;") && bytes.EqualFold(line[:4], []byte("sep=")) {
+	if line, size := file.FirstLine(text, ended); len(line) == len("sep=;") && bytes.EqualFold(line[:4], []byte("sep=")) {
 		separators, start = string(line[4:]), size
 	} else if format == TSV {
 		separators = "\t"
@@ -122,7 +124,7 @@ func unusedSeparator(used byte) byte {
 // all could be rows.
 func (h head) comments(at int) (attached, last, end int) {
 	for attached, last, end = at, at, at; ; {
-		line, size := firstLine(h.text[at:], h.ended)
+		line, size := file.FirstLine(h.text[at:], h.ended)
 		if size == 0 || len(bytes.TrimSpace(line)) > 0 && line[0] != '#' {
 			return attached, last, end
 		}
@@ -163,7 +165,7 @@ func (h head) bestLayout(start int, separators string, wanted []revision.WireFie
 	best, rival := layout{separator: separators[0], start: start}, layout{}
 	for _, separator := range []byte(separators) {
 		own := layout{separator: separator, start: start, rows: h.rows(start, separator)}
-		for i, r := range own.rows[:min(len(own.rows), sniffedLines)] {
+		for i, r := range own.rows[:min(len(own.rows), file.SniffedLines)] {
 			fit := [3]int{r.names(wanted)}
 			if i > 0 && fixed || fit[0] == 0 && !mayBeHeader(own.rows, i) {
 				continue
@@ -228,7 +230,7 @@ func (l *layout) isOneColumn() bool {
 		return false
 	}
 	if l.separator == ',' {
-		return !slices.ContainsFunc(l.rows[1:], func(r row) bool { return !groupedNumber.MatchString(strings.Join(r.cells, ",")) })
+		return !slices.ContainsFunc(l.rows[1:], func(r row) bool { return !textcodec.GroupedNumber.MatchString(strings.Join(r.cells, ",")) })
 	}
 	return l.separator != '\t' && (l.separator == '|' || !strings.Contains(l.rows[0].cells[0], " ") || l.fit[1] < len(l.rows)-1)
 }
@@ -322,7 +324,7 @@ func (l *layout) isTable(text []byte) bool {
 		return false
 	}
 	alone := len(l.rows) == 1 && l.fit[2] > 1 && !bytes.Contains(bytes.TrimSpace(text), space)
-	wide := (l.fit[1] > 1 || alone) && 2*(l.fit[1]-1) >= min(below, sniffedLines)
+	wide := (l.fit[1] > 1 || alone) && 2*(l.fit[1]-1) >= min(below, file.SniffedLines)
 	return (wide || l.single && !bytes.Contains(text[:l.rows[0].end], space)) && !slices.ContainsFunc(l.rows[l.first].cells, func(name string) bool {
 		return len(name) > 64 || noName.MatchString(name)
 	})

@@ -9,6 +9,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"nervix/generated/datatype"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/connector"
 	"nervix/runtime/text/csv"
 )
@@ -56,7 +57,7 @@ func (f *Inference) Sample(in *Input, records int) error {
 		err = f.sampleTable(in, records)
 	}
 	if err == nil && len(f.tallies) > MaximumColumns {
-		return unusable(in.Name, fmt.Sprintf("its records have more than %d different fields", MaximumColumns))
+		return in.Unusable(fmt.Sprintf("its records have more than %d different fields", MaximumColumns))
 	}
 	if !in.Empty() {
 		f.sampleFolders(in, before)
@@ -150,11 +151,11 @@ func (f *Inference) goesOn(found, records, at int, typed bool) bool {
 
 // sampleMore reads on for a sample, and reports whether there was more.
 func (f *Inference) sampleMore(in *Input, found int) (bool, error) {
-	late := f.late != nil && (in.idle || len(in.text) >= sampleBytes)
-	if in.ended || late || found > 0 && (in.idle && !f.Patient || len(in.text) > MaximumRecord) {
+	late := f.late != nil && (in.Idle || len(in.Text) >= sampleBytes)
+	if in.Ended || late || found > 0 && (in.Idle && !f.Patient || len(in.Text) > file.MaximumRecord) {
 		return false, nil
 	}
-	return true, in.more(firstPatience)
+	return true, in.More(file.FirstPatience)
 }
 
 func (f *Inference) sampleJSON(in *Input, records int) error {
@@ -162,7 +163,7 @@ func (f *Inference) sampleJSON(in *Input, records int) error {
 	objects, found := 0, 0
 	in.members = map[string]bool{}
 	for f.goesOn(found, records, split.Scanned(), f.Typed) {
-		record, start := split.Next(in.text, in.ended)
+		record, start := split.Next(in.Text, in.Ended)
 		if record == nil {
 			more, err := f.sampleMore(in, found)
 			if err != nil {
@@ -181,11 +182,11 @@ func (f *Inference) sampleJSON(in *Input, records int) error {
 		if record[0] == '{' && jsontext.Value(record).IsValid(lenient...) {
 			objects++
 			decoder.Reset(bytes.NewBuffer(record), lenient...)
-			f.object(decoder, sight{in, in.lines + start.Lines + 1})
+			f.object(decoder, sight{in, in.Passed + start.Lines + 1})
 		}
 	}
 	if found > 0 && objects == 0 {
-		return unusable(in.Name, "none of its first records is a valid JSON object; --in-format names another format, and --skip N passes a title")
+		return in.Unusable("none of its first records is a valid JSON object; --in-format names another format, and --skip N passes a title")
 	}
 	return nil
 }
@@ -256,9 +257,9 @@ func (f *Inference) sampleTable(in *Input, records int) error {
 		tallies[i].tabled = true
 	}
 	var cells []cell
-	for at, found, lines := 0, 0, in.lines; f.goesOn(found, records, at, f.Typed || f.Spelled); {
+	for at, found, lines := 0, 0, in.Passed; f.goesOn(found, records, at, f.Typed || f.Spelled); {
 		var size int
-		if cells, size, err = table.row(in.text[at:], in.ended, cells); size == 0 {
+		if cells, size, err = table.row(in.Text[at:], in.Ended, cells); size == 0 {
 			if more, err := f.sampleMore(in, found); !more || err != nil {
 				return err
 			}
@@ -273,7 +274,7 @@ func (f *Inference) sampleTable(in *Input, records int) error {
 				}
 			}
 		}
-		at, lines = at+size, lines+countLines(in.text[at:at+size])
+		at, lines = at+size, lines+countLines(in.Text[at:at+size])
 	}
 	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 
+	"nervix/runtime/codec/file"
 	"nervix/runtime/text/csv"
 )
 
@@ -44,7 +45,7 @@ func (j *joins) note(in *Input, row []byte, cells []cell, err error, lines int) 
 func (j *joins) holdsRows(text []byte, column int) bool {
 	lines, fitting := 0, 0
 	for first, last := true, false; !last; first = false {
-		line, size := firstLine(text, true)
+		line, size := file.FirstLine(text, true)
 		text, last = text[size:], size == len(line)
 		wanted := j.width - 1
 		switch {

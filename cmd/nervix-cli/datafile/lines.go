@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"nervix/generated/revision"
+	"nervix/runtime/codec/file"
+	textcodec "nervix/runtime/codec/text"
 	"nervix/runtime/text/instant"
 )
 
@@ -40,9 +42,9 @@ type plainLines struct {
 
 // linesTable looks at the first lines for the place of their instants.
 func (in *Input) linesTable() *textTable {
-	p := &plainLines{in: in, returns: endsLinesByReturn(in.text), year: in.options.Times.Year}
+	p := &plainLines{in: in, returns: endsLinesByReturn(in.Text), year: in.options.Times.Year}
 	lines, leading, inner := 0, 0, 0
-	for text := in.text; len(text) > 0 && lines < sniffedLines; {
+	for text := in.Text; len(text) > 0 && lines < file.SniffedLines; {
 		line, size := p.line(text, true)
 		if text, line = text[size:], bytes.TrimSpace(line); len(line) == 0 {
 			continue
@@ -66,7 +68,7 @@ func (in *Input) linesTable() *textTable {
 
 func (p *plainLines) line(text []byte, ended bool) (line []byte, size int) {
 	if p.returns {
-		return firstLine(text, ended)
+		return file.FirstLine(text, ended)
 	}
 	if size = bytes.IndexByte(text, '\n') + 1; size == 0 && ended {
 		size = len(text)
@@ -178,7 +180,7 @@ func (p *plainLines) date(found *finding) {
 	if is {
 		p.time = instant.Append(p.time[:0], at)
 	} else {
-		p.time = append(p.time[:0], noNumber...)
+		p.time = append(p.time[:0], textcodec.NoNumber...)
 	}
 }
 
@@ -209,34 +211,6 @@ func (p *plainLines) giveYear(t *stamp) {
 func endsLinesByReturn(text []byte) bool {
 	text = bytes.TrimRight(text, "\r\n")
 	return bytes.IndexByte(text, '\n') < 0 && bytes.IndexByte(text, '\r') >= 0
-}
-
-// firstLine returns the first line without its end of any system, and its size with it; 0 when it may go on.
-func firstLine(text []byte, ended bool) (line []byte, size int) {
-	const stride = 512 // so that the search for an end that a file does not use stays short
-	for at := 0; at < len(text); at += stride {
-		part := text[at:min(at+stride, len(text))]
-		end := bytes.IndexByte(part, '\n')
-		if end >= 0 {
-			part = part[:end]
-		}
-		if earlier := bytes.IndexByte(part, '\r'); earlier >= 0 {
-			end = earlier
-		}
-		switch rest := text[at+max(end, 0):]; {
-		case end < 0:
-		case string(rest) == "\r" && !ended:
-			return nil, 0
-		case bytes.HasPrefix(rest, []byte("\r\n")):
-			return text[:at+end], at + end + 2
-		default:
-			return text[:at+end], at + end + 1
-		}
-	}
-	if !ended {
-		return nil, 0
-	}
-	return text, len(text)
 }
 
 // countLines counts line ends of any system.

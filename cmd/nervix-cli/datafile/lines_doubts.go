@@ -7,6 +7,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	textcodec "nervix/runtime/codec/text"
 )
 
 // timeOfDay has its seconds, or follows a date that begins the line.
@@ -86,13 +88,13 @@ var (
 // a zone may stand before it. placed tells that a flag names the zone.
 func unreadSuffix(t *stamp, rest []byte, placed bool) []byte {
 	if t.coarse && !t.halved && !t.zoned && len(rest) > 1 && (rest[0] == ':' || rest[0] == '.') {
-		if seconds, _ := leadingDigits(rest[1:]); len(seconds) > 0 { // as in 10:00:5 and 10:00.05
+		if seconds, _ := textcodec.LeadingDigits(rest[1:]); len(seconds) > 0 { // as in 10:00:5 and 10:00.05
 			return rest[:1+len(seconds)]
 		}
 	}
 	attached := len(rest) > 0 && rest[0]|0x20 == 'p'
 	word, rest := firstWord(rest)
-	if digits, other := leadingDigits(word); len(other) == 0 && len(digits)%3 == 0 || slices.Contains(zoneKeys, string(word)) {
+	if digits, other := textcodec.LeadingDigits(word); len(other) == 0 && len(digits)%3 == 0 || slices.Contains(zoneKeys, string(word)) {
 		word, rest = firstWord(rest)
 	}
 	var found []byte

@@ -9,6 +9,7 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
+	textcodec "nervix/runtime/codec/text"
 	"nervix/runtime/columnar"
 	"nervix/runtime/text/csv"
 )
@@ -51,11 +52,11 @@ func (in *Input) match(names []string, fields []revision.WireField) ([]member, e
 			if in.inference != nil && csv.Signs(names[column]) != csv.Signs(name) {
 				in.notice("its column '%s' is read as '%s' of another file", names[column], name)
 			}
-			members = append(members, member{field: field, index: i, column: column, key: append(appendText([]byte{','}, []byte(field.Name)), ':')})
+			members = append(members, member{field: field, index: i, column: column, key: append(textcodec.AppendString([]byte{','}, []byte(field.Name)), ':')})
 		case !field.Optional && in.table != nil && in.table.header == nil && in.table.known == nil && in.options.Header == nil:
-			return nil, unusable(in.Name, fmt.Sprintf("it has no header that names '%s'; --no-header takes its columns in the order of the fields", field.Name))
+			return nil, in.Unusable(fmt.Sprintf("it has no header that names '%s'; --no-header takes its columns in the order of the fields", field.Name))
 		case !field.Optional:
-			return nil, unusable(in.Name, fmt.Sprintf("it has no column '%s' among its %d; it was read as %s", field.Name, len(names), in.Format))
+			return nil, in.Unusable(fmt.Sprintf("it has no column '%s' among its %d; it was read as %s", field.Name, len(names), in.Format))
 		case in.inference != nil && in.inference.named(field.Name):
 			in.notice("it has no column '%s', so the flags see null in all its rows", field.Name)
 		case slices.ContainsFunc(foldersOf(in.Name, func(string) bool { return false }), func(f folder) bool { return strings.EqualFold(f.name, field.Name) }):
@@ -65,7 +66,7 @@ func (in *Input) match(names []string, fields []revision.WireField) ([]member, e
 		}
 	}
 	if len(members) == 0 && len(in.folders) == 0 {
-		return nil, unusable(in.Name, fmt.Sprintf("none of its columns is a field of the schema; it was read as %s", in.Format))
+		return nil, in.Unusable(fmt.Sprintf("none of its columns is a field of the schema; it was read as %s", in.Format))
 	}
 	in.tellTwins(members)
 	unread := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
@@ -104,7 +105,7 @@ func (in *Input) appendBytes(to []byte, m *member, c cell) []byte {
 		if len(c.Text) == 0 && !c.Quoted && m.field.Optional || options.Nulls != nil && m.isNullText(options, bytes.TrimSpace(c.Text)) {
 			return to
 		}
-		return appendText(to, c.Text)
+		return textcodec.AppendString(to, c.Text)
 	}
 	value := bytes.TrimSpace(c.Text)
 	if len(value) == 0 || (value[0]-'0' > 9 || options.Nulls != nil) && options.isNull(value, m.mark) {
@@ -115,7 +116,7 @@ func (in *Input) appendBytes(to []byte, m *member, c cell) []byte {
 		return in.appendAny(to, m, c.Text)
 	case m.field.Type != revision.WireTypeNumber && m.field.Type != revision.WireTypeInteger:
 	case m.refusesCodes && isCode(value):
-		value = noNumber
+		value = textcodec.NoNumber
 	case m.mark != 0 || m.guessed:
 		value = in.plain(m, value)
 	}
@@ -124,13 +125,13 @@ func (in *Input) appendBytes(to []byte, m *member, c cell) []byte {
 
 // plain returns a number without the marks of its country, and tells where those could mean something else.
 func (in *Input) plain(m *member, value []byte) []byte {
-	plain := plainNumber(value, m.mark)
-	if !m.guessed || bytes.Equal(plain, noNumber) {
+	plain := textcodec.PlainNumber(value, m.mark)
+	if !m.guessed || bytes.Equal(plain, textcodec.NoNumber) {
 		return plain
 	}
 	switch name, comma := in.table.names[m.column], bytes.IndexByte(value, ',') >= 0; {
 	case m.mark == 0 && !comma && bytes.IndexByte(value, '.') >= 0:
-		if m.guessed = false; groupedNumber.Match(value) {
+		if m.guessed = false; textcodec.GroupedNumber.Match(value) {
 			in.notice("'%s' is read with decimal points, which could stand between thousands; --decimal '%[1]s=,' reads them so, and --decimal . confirms it", name)
 		}
 	case m.mark == ',' && (comma && in.table.doubtful || !comma && len(plain) < len(value)):
@@ -147,16 +148,16 @@ func (in *Input) plain(m *member, value []byte) []byte {
 // appendAny appends a cell of a column that has odd values: as the others would be without them, or else as text.
 func (in *Input) appendAny(to []byte, m *member, text []byte) []byte {
 	value, usual := bytes.TrimSpace(text), m.usual
-	if truth, is := parseTruth(value); is && usual == datatype.KindBool {
+	if truth, is := textcodec.Truth(value); is && usual == datatype.KindBool {
 		return append(to, truth...)
 	}
 	if usual > datatype.KindF64 || isCode(value) {
-		return appendText(to, text)
+		return textcodec.AppendString(to, text)
 	}
-	number, is := appendNumber(to, in.plain(m, value))
+	number, is := textcodec.AppendNumber(to, in.plain(m, value))
 	switch {
 	case !is:
-		return appendText(to, text)
+		return textcodec.AppendString(to, text)
 	case usual == datatype.KindF64 && len(significantDigits(number[len(to):])) <= decimalDigits:
 		if float, err := strconv.ParseFloat(string(number[len(to):]), 64); err == nil {
 			return columnar.AppendFloat(to, float, 64)

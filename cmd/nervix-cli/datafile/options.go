@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/htmlindex"
 
+	textcodec "nervix/runtime/codec/text"
 	"nervix/runtime/text/jsonpath"
 )
 
@@ -66,7 +67,7 @@ func (in *Input) tell(text string) {
 // usualNulls are what databases, spreadsheets and data frames write for no value.
 var usualNulls = []string{"NA", "N/A", "#N/A", "NULL", `\N`, "NaN", "None", "NaT"}
 
-// isNull reports whether a text stands for null in a column that is not text. mark is that of plainNumber.
+// isNull reports whether a text stands for null in a column that is not text. mark is that of textcodec.PlainNumber.
 func (o *Options) isNull(text []byte, mark byte) bool {
 	if o.Nulls != nil {
 		return len(text) == 0 || o.namesNull(text) || o.equalsNull(text, mark)
@@ -85,7 +86,7 @@ func (o *Options) equalsNull(text []byte, mark byte) bool {
 	if len(o.nullNumbers) == 0 || len(text) == 0 || isCode(text) {
 		return false
 	}
-	value, is := exactFloat(plainNumber(text, mark))
+	value, is := exactFloat(textcodec.PlainNumber(text, mark))
 	return is && slices.Contains(o.nullNumbers, value)
 }
 
@@ -93,7 +94,7 @@ func (o *Options) equalsNull(text []byte, mark byte) bool {
 func numbersOf(texts []string) (numbers []float64) {
 	for _, text := range texts {
 		plain := []byte(text)
-		if !thousands.Match(plain) {
+		if !textcodec.Thousands.Match(plain) {
 			plain = bytes.Replace(plain, []byte(","), []byte("."), 1)
 		}
 		if value, is := exactFloat(plain); is && !isCode(plain) {
@@ -105,7 +106,7 @@ func numbersOf(texts []string) (numbers []float64) {
 
 // exactFloat reads a number that shares its float with no other.
 func exactFloat(text []byte) (float64, bool) {
-	number, is := appendNumber(make([]byte, 0, 32), text)
+	number, is := textcodec.AppendNumber(make([]byte, 0, 32), text)
 	if !is || len(number) > decimalDigits && len(significantDigits(number)) > decimalDigits {
 		return 0, false
 	}

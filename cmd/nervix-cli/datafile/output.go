@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"nervix/generated/failure"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/connector"
 )
 
@@ -44,8 +45,8 @@ func FormatOf(path string, format Format) Format {
 func Create(path string, standard io.Writer, format Format) (*Output, error) {
 	_, packed := byName(path)
 	out := &Output{Name: path, Format: FormatOf(path, format)}
-	if packed != nil && packed.write == nil {
-		return nil, unusable(path, packed.extension+" is only read; write .gz, .zst, .xz or .lz4")
+	if packed != "" && packers[packed] == nil {
+		return nil, unusable(path, packed+" is only read; write .gz, .zst, .xz or .lz4")
 	}
 	if extension := strings.ToLower(filepath.Ext(path)); format == "" && slices.Contains(unwritten, extension) {
 		return nil, unusable(path, extension+" is not written; spreadsheets and databases read .csv or .parquet")
@@ -58,15 +59,15 @@ func Create(path string, standard io.Writer, format Format) (*Output, error) {
 	} else {
 		to = out.file
 	}
-	if packed != nil {
+	if packed != "" {
 		var err error
-		if out.packer, err = packed.write(to); err != nil {
+		if out.packer, err = packers[packed](to); err != nil {
 			out.Abandon()
 			return nil, out.failed(err)
 		}
 		to = out.packer
 	}
-	out.to = bufio.NewWriterSize(to, pieceBytes/4) // the text of a whole piece then needs no copy
+	out.to = bufio.NewWriterSize(to, file.PieceBytes/4) // the text of a whole piece then needs no copy
 	return out, nil
 }
 

@@ -5,9 +5,6 @@ import (
 	"strings"
 )
 
-// pandasKey is the entry of a file's metadata in which pandas keeps what its columns do not say.
-const pandasKey = "pandas"
-
 // tellOfPandas names what pandas itself would read otherwise.
 func (in *Input) tellOfPandas(description string) {
 	var frame struct {

@@ -1,58 +1,32 @@
 package datafile
 
 import (
-	"bytes"
-	"io"
-
+	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/connector"
 	"nervix/runtime/text/csv"
 )
 
-// Texts cuts the input into the payloads of a codec of texts: its lines, or for CSV each row with the header before it.
-// Nothing is guessed, so the rows are those that a server would find.
-func (in *Input) Texts(wire *revision.TextWire) Cutter {
-	if wire.Format != revision.TextFormatCsv {
-		return in.Lines()
+// Served cuts a file of Parquet for a codec of that format, as a server does. objects asks for payloads only.
+func (in *Input) Served(of *revision.Codec, schema *revision.Schema, objects bool) (Cutter, error) {
+	format, err := file.NewFormat(of, schema)
+	if err != nil {
+		return nil, err
 	}
-	scanner := csv.Scanner{Separator: wire.Separator}
-	var (
-		group  records
-		cells  []cell
-		header []byte
-	)
+	from, err := in.seekable()
+	if err != nil {
+		return nil, in.Failed(err)
+	}
+	reader := format.Open(in.Name, from.Size(), from)
+	reader.Objects = objects
 	return func() (Piece, error) {
-		for group.reset(); ; {
-			var size int
-			var err error
-			if cells, size, err = scanner.Scan(in.text, in.ended, cells[:0]); err != nil {
-				_, size = firstLine(in.text, in.ended) // the codec says what is wrong with it
-			}
-			switch row := in.text[:size]; {
-			case size > 0:
-				start, from := connector.Start{Lines: in.lines - bytes.Count(header, newline)}, len(group.made)
-				in.text, in.lines = in.text[size:], in.lines+max(1, bytes.Count(row, newline))
-				if len(bytes.TrimSpace(row)) == 0 {
-					continue
-				}
-				if !wire.Header || header != nil {
-					if group.made = append(append(group.made, header...), row...); group.add(group.made[from:], start) {
-						return group.piece(false), nil
-					}
-				} else if err != nil || !csv.Blank(cells) {
-					header = append(bytes.Clone(bytes.TrimRight(row, "\r\n")), '\n')
-				}
-			case len(group.list) > 0:
-				return group.piece(in.idle), nil
-			case in.ended:
-				return Piece{}, io.EOF
-			default:
-				if err := in.more(patience); err != nil {
-					return Piece{}, err
-				}
-			}
+		group, err := reader.Next()
+		if damaged, is := err.(*failure.DamagedFile); is { // its advice is for a server
+			err = (&failure.ReadFailed{Path: in.Name}).WithCause(damaged.Unwrap())
 		}
-	}
+		return Piece{Payloads: connector.Payloads{Records: group.Records, Record: group.Record, Piece: &connector.Piece{Starts: group.Starts}}}, in.Failed(err)
+	}, nil
 }
 
 // WithOthers returns some fields, and one for each column of a table that none of them reads. Nothing is guessed of
@@ -64,7 +38,7 @@ func (in *Input) WithOthers(fields []revision.WireField) ([]revision.WireField, 
 		if err := in.openArrow(); err != nil {
 			return nil, err
 		}
-		names, other.Type = in.batches.names(), revision.WireTypeObject
+		names, other.Type = in.batchNames(), revision.WireTypeObject
 	} else {
 		table, err := in.openTable(fields)
 		if err != nil {

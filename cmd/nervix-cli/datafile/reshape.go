@@ -8,6 +8,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"nervix/generated/revision"
+	textcodec "nervix/runtime/codec/text"
 	"nervix/runtime/text/csv"
 )
 
@@ -73,7 +74,7 @@ func (r *reshaper) append(to, record []byte) []byte {
 	to = append(to, record...)
 	add := func(key string, value []byte) {
 		if value != nil && to[len(to)-1] == '}' {
-			to = append(append(append(appendText(append(to[:len(to)-1], ','), key), ':'), value...), '}')
+			to = append(append(append(textcodec.AppendString(append(to[:len(to)-1], ','), key), ':'), value...), '}')
 		}
 	}
 	for _, path := range r.Lifted {
@@ -111,7 +112,7 @@ func (r *reshaper) convert(to []byte, field *revision.WireField, value, record [
 	case isText(field) && value[0] == '"':
 		return append(to, value...)
 	case isText(field):
-		return appendText(to, value)
+		return textcodec.AppendString(to, value)
 	}
 	text, mark := spelling(value), byte(0)
 	if value[0] == '"' {
@@ -122,15 +123,15 @@ func (r *reshaper) convert(to []byte, field *revision.WireField, value, record [
 		return append(to, "null"...)
 	case r.Clock == "" || field.Name != r.Day:
 		if field.Type != revision.WireTypeString {
-			text = plainNumber(text, mark)
+			text = textcodec.PlainNumber(text, mark)
 		}
 		return r.options.Times.appendCell(to, field, text)
 	}
 	clock, _ := r.member(record, r.Clock)
 	if at, is := r.options.Times.onDay(text, spelling(clock), r.ClockDigits); is {
-		return appendInstant(to, at)
+		return textcodec.AppendInstant(to, at)
 	}
-	return appendText(to, noNumber)
+	return textcodec.AppendString(to, textcodec.NoNumber)
 }
 
 // spelling returns a string of JSON without its quotes and outer blanks, and any other value as it is.

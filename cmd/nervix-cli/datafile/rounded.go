@@ -12,6 +12,7 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
+	textcodec "nervix/runtime/codec/text"
 )
 
 // rounding counts the numbers that a field of guessed floats does not hold.
@@ -27,9 +28,9 @@ type rounding struct {
 // roundings returns one for each field of guessed floats.
 func (in *Input) roundings(fields []revision.WireField) (floats []rounding) {
 	for _, field := range fields {
-		if in.inference != nil && in.inference.guessesFloats(&field) && (in.batches == nil || !in.batches.hasFloats(field.Name)) {
+		if in.inference != nil && in.inference.guessesFloats(&field) && (in.batches == nil || !in.hasFloats(field.Name)) {
 			escaped := strings.ContainsFunc(field.Name, func(r rune) bool { return r < ' ' || r > '~' || strings.ContainsRune(`"\/<>&'+`, r) })
-			floats = append(floats, rounding{field: field.Name, key: appendText(nil, field.Name), escaped: escaped})
+			floats = append(floats, rounding{field: field.Name, key: textcodec.AppendString(nil, field.Name), escaped: escaped})
 		}
 	}
 	return floats
@@ -44,7 +45,7 @@ func (in *Input) tellRounded(cut Cutter, floats []rounding) Cutter {
 	var piece Piece
 	return func() (_ Piece, err error) {
 		// A piece is looked at after its decoder, which mostly knows that there is nothing to find.
-		if piece.suspect(floats) {
+		if suspect(&piece, floats) {
 			single := piece.Single()
 			for i, record := range single.Records {
 				countRounded(&finder, record, single.Piece.Starts[i].Lines+1, floats)
@@ -60,7 +61,7 @@ func (in *Input) tellRounded(cut Cutter, floats []rounding) Cutter {
 	}
 }
 
-func (p *Piece) suspect(floats []rounding) bool {
+func suspect(p *Piece, floats []rounding) bool {
 	may := func(text []byte) bool { return mayRound(text, floats) }
 	return (p.Piece == nil || !p.Piece.ShortFloats) && (may(p.Lines) || slices.ContainsFunc(p.Records, may))
 }
@@ -149,7 +150,7 @@ func behindTiny(text []byte) []byte {
 		if at += next + 1; at < 3 || text[at-2]|0x20 != 'e' {
 			continue
 		}
-		exponent, rest := leadingDigits(text[at:])
+		exponent, rest := textcodec.LeadingDigits(text[at:])
 		if len(exponent) < 3 || len(exponent) > 11 || len(rest) > 0 && (rest[0] == '-' || rest[0]|0x20-'a' < 26) { // as in a UUID
 			continue
 		}

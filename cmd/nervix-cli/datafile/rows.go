@@ -10,7 +10,9 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/codec/json"
+	textcodec "nervix/runtime/codec/text"
 	"nervix/runtime/columnar"
 	"nervix/runtime/text/charset"
 	"nervix/runtime/text/csv"
@@ -102,7 +104,7 @@ func (w *textWriter) write(columns []arrow.Array, rows int) error {
 		}
 	}
 	// Only a float that is not finite fails its row, and that must be told in its turn.
-	if len(writes.places) > 0 && rows > fewRows && !slices.ContainsFunc(columns, func(column arrow.Array) bool { return !finite(column) }) {
+	if len(writes.places) > 0 && rows > fewRows && !slices.ContainsFunc(columns, func(column arrow.Array) bool { return !file.Finite(column) }) {
 		return writes.add(encode)
 	}
 	if err := writes.wait(); err != nil {
@@ -226,7 +228,7 @@ func plainText(value string) string {
 func appendValue(to []byte, view *codec.View, row int) []byte {
 	switch view.Kind {
 	case datatype.KindString:
-		return appendText(to, view.Text(row))
+		return textcodec.AppendString(to, view.Text(row))
 	case datatype.KindBool:
 		return strconv.AppendBool(to, view.Bool(row))
 	case datatype.KindF64:

@@ -12,6 +12,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/text/csv"
 )
 
@@ -50,10 +51,10 @@ func (in *Input) openTable(wanted []revision.WireField) (*textTable, error) {
 	if in.table != nil {
 		return in.table, nil
 	}
-	if first, _ := firstLine(in.text, true); bytes.IndexByte(first, 0) >= 0 {
-		return nil, unusable(in.Name, "it is binary, or UTF-16 without a byte order mark; save it as UTF-8 text, or add --encoding utf-16le")
+	if first, _ := file.FirstLine(in.Text, true); bytes.IndexByte(first, 0) >= 0 {
+		return nil, in.Unusable("it is binary, or UTF-16 without a byte order mark; save it as UTF-8 text, or add --encoding utf-16le")
 	}
-	in.unicode = in.unicode || isUTF8(in.text)
+	in.unicode = in.unicode || isUTF8(in.Text)
 	switch in.Format {
 	case Access:
 		in.table = in.accessTable()
@@ -74,15 +75,15 @@ func (in *Input) openTable(wanted []revision.WireField) (*textTable, error) {
 // layout reads on until the table has begun, or the input ends.
 func (in *Input) layout(wanted []revision.WireField) (layout, error) {
 	for {
-		l := findLayout(in.text, in.ended || in.idle, in.Format, wanted, &in.options)
+		l := findLayout(in.Text, in.Ended || in.Idle, in.Format, wanted, &in.options)
 		if l.fault > 0 {
-			return l, unusable(in.Name, fmt.Sprintf("line %d has a quoted cell whose closing quote is missing, or is not followed by the separator %s; "+
-				"--separator names another separator, --no-quotes reads quotes as text, and --skip N passes a title", in.lines+l.fault, shown([]byte{l.separator})))
+			return l, in.Unusable(fmt.Sprintf("line %d has a quoted cell whose closing quote is missing, or is not followed by the separator %s; "+
+				"--separator names another separator, --no-quotes reads quotes as text, and --skip N passes a title", in.Passed+l.fault, shown([]byte{l.separator})))
 		}
-		if len(l.rows) > 0 || in.ended {
+		if len(l.rows) > 0 || in.Ended {
 			return l, nil
 		}
-		if err := in.more(firstPatience); err != nil {
+		if err := in.More(file.FirstPatience); err != nil {
 			return l, err
 		}
 	}
@@ -95,9 +96,9 @@ func (in *Input) delimitedTable(l *layout, wanted []revision.WireField) *textTab
 		table.joins = joins{separator: l.separator, width: len(first.cells), padded: first.padded}
 	}
 	if !l.headless {
-		row := in.text[first.from:first.end]
+		row := in.Text[first.from:first.end]
 		cells, _, err := table.scan(row, true, nil)
-		table.joins.note(in, row, cells, err, in.lines+countLines(in.text[:first.from]))
+		table.joins.note(in, row, cells, err, in.Passed+countLines(in.Text[:first.from]))
 	}
 	if l.headless {
 		table.header, first.end, first.cells = nil, first.from, make([]string, len(first.cells))
@@ -115,14 +116,14 @@ func (in *Input) delimitedTable(l *layout, wanted []revision.WireField) *textTab
 	for _, doubt := range l.doubts {
 		in.notice("%s", doubt)
 	}
-	points := hasDecimalPoint(in.text[first.end:], l.separator)
-	if table.commas, table.doubtful = l.separator == ';' && commaNumber.Match(in.text), !points; table.commas {
-		table.doubtful = points || !decimalComma.Match(in.text)
+	points := hasDecimalPoint(in.Text[first.end:], l.separator)
+	if table.commas, table.doubtful = l.separator == ';' && commaNumber.Match(in.Text), !points; table.commas {
+		table.doubtful = points || !decimalComma.Match(in.Text)
 	}
 	for column := range table.names {
 		table.grouped = append(table.grouped, groupsThousands(l.rows[l.first:], column))
 	}
-	in.text, in.lines = in.text[first.end:], in.lines+countLines(in.text[:first.end])
+	in.Text, in.Passed = in.Text[first.end:], in.Passed+countLines(in.Text[:first.end])
 	return table
 }
 
@@ -219,7 +220,7 @@ func (in *Input) cutText(fields []revision.WireField, f *filler) (Cutter, error)
 		return nil, err
 	}
 	if len(table.names) == 0 {
-		return Records(nil, nil), nil
+		return file.Records(nil, nil), nil
 	}
 	members, err := in.match(table.names, fields)
 	if err != nil {
@@ -236,27 +237,27 @@ func (in *Input) cutText(fields []revision.WireField, f *filler) (Cutter, error)
 	var sums rowOfSums
 	var widths widths
 	return func() (Piece, error) {
-		group.reset()
+		group.Reset()
 		for full := false; ; {
 			var size int
 			var err error
 			if !full {
-				if len(in.text) > 0 && in.text[0] == 0 {
-					in.notice("line %d begins with NUL bytes, which a crash or a rotation leaves where lines were; they are passed over", in.lines+1)
-					in.text = bytes.TrimLeft(in.text, "\x00")
+				if len(in.Text) > 0 && in.Text[0] == 0 {
+					in.notice("line %d begins with NUL bytes, which a crash or a rotation leaves where lines were; they are passed over", in.Passed+1)
+					in.Text = bytes.TrimLeft(in.Text, "\x00")
 				}
-				cells, size, err = table.row(in.text, in.ended, cells)
+				cells, size, err = table.row(in.Text, in.Ended, cells)
 			}
-			lines := table.linesOf(in.text[:size], cells)
-			if lines > 1 || size > 0 && (err != nil || size == len(in.text)) {
-				table.joins.note(in, in.text[:size], cells, err, in.lines)
+			lines := table.linesOf(in.Text[:size], cells)
+			if lines > 1 || size > 0 && (err != nil || size == len(in.Text)) {
+				table.joins.note(in, in.Text[:size], cells, err, in.Passed)
 			}
 			repeats.note(in, size > 0 && table.repeated, size == 0 && !full)
-			if size > 0 && len(cells) == 0 && table.isEmptyRow(in.text[:size]) {
+			if size > 0 && len(cells) == 0 && table.isEmptyRow(in.Text[:size]) {
 				if in.options.namesNull(nil) {
 					cells = append(cells, make([]cell, len(table.names))...)
 				} else if empty == 0 {
-					empty = in.lines + 1
+					empty = in.Passed + 1
 				}
 			}
 			// Empty lines at the end of a file are no rows of one column.
@@ -265,35 +266,35 @@ func (in *Input) cutText(fields []revision.WireField, f *filler) (Cutter, error)
 				empty = -1
 			}
 			switch {
-			case size == 0 && group.count+len(group.refused) > 0:
-				return group.finish(!full && in.idle), nil
-			case size == 0 && in.ended:
+			case size == 0 && group.count+len(group.Refused) > 0:
+				return group.finish(!full && in.Idle), nil
+			case size == 0 && in.Ended:
 				sums.tell(in)
 				return Piece{}, io.EOF
 			case size == 0:
-				if err := in.more(patience); err != nil {
+				if err := in.More(file.Patience); err != nil {
 					return Piece{}, err
 				}
 				continue
 			case err != nil:
-				full = group.refuse(in.lines, err)
+				full = group.Refuse(in.Passed, err)
 			case len(cells) > 0:
-				sums.note(table, cells, in.lines+1, len(in.text)-size)
+				sums.note(table, cells, in.Passed+1, len(in.Text)-size)
 				widths.note(in, table.surplus)
 				if table.shufflesHeader(cells) {
 					in.notice("line %d has the names of the header in another order; if tables were joined, the rows behind it are in the wrong columns, "+
-						"so give each file by its name", in.lines+1)
+						"so give each file by its name", in.Passed+1)
 				}
 				full = group.addRow(cells, size)
 				for i, column := range unread {
 					if len(cells[column].Text) > 0 {
-						in.notice("line %d is the first with a '%[2]s', which is left out; a flag that names '%[2]s' keeps it", in.lines+1, table.names[column])
+						in.notice("line %d is the first with a '%[2]s', which is left out; a flag that names '%[2]s' keeps it", in.Passed+1, table.names[column])
 						unread = slices.Delete(unread, i, i+1)
 						break
 					}
 				}
 			}
-			in.text, in.lines = in.text[size:], in.lines+lines
+			in.Text, in.Passed = in.Text[size:], in.Passed+lines
 		}
 	}, nil
 }
@@ -306,7 +307,7 @@ type widths struct {
 }
 
 func (w *widths) note(in *Input, surplus int) {
-	switch line := in.lines + 1; {
+	switch line := in.Passed + 1; {
 	case w.line == 0:
 		w.surplus, w.line = surplus, line
 	case surplus != w.surplus && !w.told:
@@ -324,9 +325,9 @@ type repeatedHeaders struct{ count, told, line int }
 // note counts a row if it repeats the header. When the text is used up it tells at the end, and once for a pipe that is silent.
 func (r *repeatedHeaders) note(in *Input, repeats, usedUp bool) {
 	if repeats {
-		r.count, r.line = r.count+1, cmp.Or(r.line, in.lines+1)
+		r.count, r.line = r.count+1, cmp.Or(r.line, in.Passed+1)
 	}
-	if r.count > r.told && usedUp && (in.ended || in.idle && r.told == 0) {
+	if r.count > r.told && usedUp && (in.Ended || in.Idle && r.told == 0) {
 		r.told = r.count
 		in.notice("%d row(s) from line %d on repeat the header, and are left out", r.count, r.line)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"nervix/generated/datatype"
+	textcodec "nervix/runtime/codec/text"
 	"nervix/runtime/text/instant"
 )
 
@@ -146,11 +147,11 @@ func (t *tally) cell(value []byte, mark byte, guessed bool, at sight) {
 		return
 	}
 	t.all.merge(Column{Type: text}, t.all.Type.Kind <= datatype.KindF64) // no STRING takes the numbers of another file
-	if _, is := parseTruth(value); is && len(value) > 1 {
+	if _, is := textcodec.Truth(value); is && len(value) > 1 {
 		t.note(truth, value, at)
 		return
 	}
-	if guessed && isNumber(string(value)) && bytes.Equal(plainNumber(value, mark), noNumber) {
+	if guessed && isNumber(string(value)) && bytes.Equal(textcodec.PlainNumber(value, mark), textcodec.NoNumber) {
 		t.points = true // 1.10 may be a version
 		t.spelled(value, code, 0, at)
 		return
@@ -167,9 +168,9 @@ func (t *tally) spelled(value []byte, s sort, mark byte, at sight) {
 		t.note(blank, value, at)
 		return
 	}
-	plain, is := appendNumber(nil, plainNumber(value, mark))
+	plain, is := textcodec.AppendNumber(nil, textcodec.PlainNumber(value, mark))
 	switch {
-	case infinityOf(value) != "":
+	case textcodec.Infinity(value) != "":
 		t.numbers.merge(Column{Type: float}, true)
 		t.note(s, value, at)
 	case is && value[0] == '+' && s == number && !isCode(value[1:]):
@@ -183,7 +184,7 @@ func (t *tally) spelled(value []byte, s sort, mark byte, at sight) {
 			t.figured++
 		}
 		t.addresses = t.addresses || mark == ',' && address.Match(value)
-		if t.note(other, value, at); groupedNumber.Match(value) || thousands.Match(value) {
+		if t.note(other, value, at); textcodec.GroupedNumber.Match(value) || textcodec.Thousands.Match(value) {
 			t.marked++
 		}
 	}

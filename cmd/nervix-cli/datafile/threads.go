@@ -3,10 +3,9 @@ package datafile
 import (
 	"slices"
 	"sync"
-	"sync/atomic"
 
 	"nervix/runtime/codec"
-	"nervix/runtime/connector"
+	"nervix/runtime/codec/file"
 )
 
 // Threads lets inputs be read ahead of one goroutine, and outputs be written behind it. That goroutine meets the same
@@ -28,22 +27,6 @@ func NewThreads(count int) *Threads {
 // depth is the number of pieces of a file that are under way.
 func (t *Threads) depth() int { return 2 * t.count }
 
-// sideBySide calls a function for each index below a count, on at most so many threads, and waits for all.
-func sideBySide(threads, count int, do func(i int)) {
-	var taken atomic.Int64
-	work := func() {
-		for i := int(taken.Add(1)); i <= count; i = int(taken.Add(1)) {
-			do(i - 1)
-		}
-	}
-	var others sync.WaitGroup
-	for range min(threads, count) - 1 {
-		others.Go(work)
-	}
-	work()
-	others.Wait()
-}
-
 // inOrder does something on the goroutine that takes the pieces, before it gets the one that is being cut.
 func (in *Input) inOrder(do func()) {
 	if in.cutting == nil {
@@ -59,7 +42,7 @@ type prepared struct {
 	err    error
 	before []func()
 	// group and decoder hold and decode the payloads.
-	group    records
+	group    file.Collector
 	decoder  codec.Decoder
 	decoding sync.WaitGroup
 }
@@ -105,7 +88,10 @@ func (in *Input) readAhead(cut Cutter, to *Target, threads *Threads, free, ready
 	}
 	var running sync.WaitGroup
 	closed := make(chan struct{})
-	in.threads, in.closers = threads.count, append(in.closers, sync.OnceFunc(func() {
+	if in.batches != nil {
+		in.batches.Threads = threads.count
+	}
+	in.closers = append(in.closers, sync.OnceFunc(func() {
 		close(closed)
 		running.Wait()
 	}))
@@ -135,16 +121,16 @@ func (in *Input) readAhead(cut Cutter, to *Target, threads *Threads, free, ready
 // keep copies the payloads, which the next piece would overwrite.
 func (p *prepared) keep() {
 	g, piece := &p.group, &p.piece
-	g.reset()
-	if g.made = slices.Grow(g.made, piece.Size()); piece.Lines != nil {
-		piece.Lines = append(g.made, piece.Lines...)
+	g.Reset()
+	if g.Made = slices.Grow(g.Made, piece.Size()); piece.Lines != nil {
+		piece.Lines = append(g.Made, piece.Lines...)
 		return
 	}
 	for i, record := range piece.Records {
-		g.made = append(g.made, record...)
-		g.add(g.made[len(g.made)-len(record):], piece.Piece.Starts[i])
+		g.Made = append(g.Made, record...)
+		g.Add(g.Made[len(g.Made)-len(record):], piece.Piece.Starts[i])
 	}
-	piece.Records, piece.Piece = g.list, &connector.Piece{Starts: g.starts}
+	piece.Payloads = g.Piece(false).Payloads
 }
 
 // decode adds the columns to a piece, unless there is no target. One with a bad record is left to its ingestor.

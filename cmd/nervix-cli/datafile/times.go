@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	textcodec "nervix/runtime/codec/text"
 	"nervix/runtime/text/instant"
 )
 
@@ -144,9 +145,6 @@ func (t *Times) of(written *stamp) (int64, bool) {
 // inZone returns the instant at which the clocks of the zone show what those of UTC show at a time. One that DATETIME
 // cannot hold stays as it is.
 func (t *Times) inZone(local time.Time) time.Time {
-	if t.Zone == nil {
-		return local
-	}
 	at, fits := t.Zone.Instant(local.Unix(), int64(local.Nanosecond()))
 	if !fits {
 		return local
@@ -160,7 +158,7 @@ func (t *Times) parse(field string, text []byte) (int64, bool) {
 	if at, is := t.spelled(text); is || t.Pattern != nil {
 		return at, is
 	}
-	number, is := appendNumber(make([]byte, 0, 32), text)
+	number, is := textcodec.AppendNumber(make([]byte, 0, 32), text)
 	if !is {
 		return 0, false
 	}

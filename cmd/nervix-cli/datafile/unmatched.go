@@ -21,7 +21,7 @@ func (in *Input) tellUnmatched(fields []revision.WireField) map[string]bool {
 	split, seen := connector.Splitter{Elements: true}, map[string]bool{}
 	var finder finder
 	for range sampledObjects {
-		record, _ := split.Next(in.text, in.ended)
+		record, _ := split.Next(in.Text, in.Ended)
 		if record == nil {
 			break
 		}
@@ -104,7 +104,7 @@ func (in *Input) tellTwins(members []member) {
 	if in.table != nil {
 		names, header = in.table.names, in.table.header
 	} else {
-		names, header = in.batches.names(), in.batches.header()
+		names, header = in.batchNames(), in.batches.Header()
 	}
 	members = slices.DeleteFunc(slices.Clone(members), func(m member) bool { return in.inference != nil && !in.inference.named(m.field.Name) })
 	for other, written := range header {

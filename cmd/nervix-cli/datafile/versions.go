@@ -7,6 +7,7 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
+	textcodec "nervix/runtime/codec/text"
 )
 
 // versions looks for numbers that may be versions or codes. A program writes fractions at one width, or without zeros at
@@ -35,8 +36,8 @@ const (
 
 // note takes a cell with its decimal mark, and reports whether it adds to what is known.
 func (v *versions) note(value []byte, mark byte, at sight) (news bool) {
-	major, rest := leadingDigits(behind(value, '-'))
-	minor, rest := leadingDigits(behind(rest, cmp.Or(mark, '.')))
+	major, rest := textcodec.LeadingDigits(behind(value, '-'))
+	minor, rest := textcodec.LeadingDigits(behind(rest, cmp.Or(mark, '.')))
 	switch {
 	case v.found != nil, len(major)+len(minor) == 0, string(value) == "0": // many programs write 0 so at any width
 		return false
@@ -81,7 +82,7 @@ func behind(text []byte, first byte) []byte {
 
 // noteVersion looks at a cell. Inputs may be read side by side, so they share only the few cells that are news to them.
 func (in *Input) noteVersion(m *member, value []byte) {
-	if at := (sight{in, in.lines + 1}); m.versions != nil && m.ownVersions.note(value, m.mark, at) {
+	if at := (sight{in, in.Passed + 1}); m.versions != nil && m.ownVersions.note(value, m.mark, at) {
 		kept := bytes.Clone(value)
 		in.inOrder(func() {
 			if m.versions.note(kept, m.mark, at) && m.versions.found != nil {

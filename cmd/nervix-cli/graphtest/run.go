@@ -20,6 +20,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/clock"
 	"nervix/runtime/codec"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/codec/json"
 	"nervix/runtime/connector"
@@ -291,7 +292,7 @@ func (r *run) listed(node *yaml.Node, fields []revision.WireField) (datafile.Cut
 	for i := range starts {
 		starts[i].Lines = node.Content[i].Line - 1
 	}
-	return datafile.Records(records, starts), err
+	return file.Records(records, starts), err
 }
 
 // readAnswers gives a lookup those of a list, or of the file that a text names.

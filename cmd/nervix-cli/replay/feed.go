@@ -10,6 +10,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution/offline"
@@ -97,7 +98,10 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 		if err != nil {
 			return nil, false, err
 		}
-		target, err := p.target(e)
+		var target *datafile.Target
+		if !p.needsRecords(e) {
+			target, err = datafile.NewTarget(e.Codec, e.Schema)
+		}
 		if err != nil {
 			return nil, false, err
 		}
@@ -107,14 +111,19 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 	document, _ := e.Codec.Wire.(*revision.DocumentWire)
 	text, _ := e.Codec.Wire.(*revision.TextWire)
 	isJSON := document != nil && document.Format == revision.DocumentFormatJson
+	_, isParquet := e.Codec.Wire.(*revision.ParquetWire)
 	switch _, isSyslog := e.Codec.Wire.(*revision.SyslogWire); {
-	case isJSON && in.Format == datafile.JSON:
-		return in.Values(false), false, nil
+	case isParquet && in.Format == datafile.Parquet:
+		cut, err := in.Served(e.Codec, e.Schema, p.needsRecords(e))
+		return cut, true, err
+	case isParquet && in.Format != datafile.JSON:
+		return nil, false, in.Unusable(fmt.Sprintf("ingestor '%s' decodes PARQUET, and this is %s; give it Parquet, or its rows as JSON", e.Ingestor, in.Format))
+	case (isJSON || isParquet) && in.Format == datafile.JSON:
+		return in.Values(isParquet), false, nil
 	case isJSON:
 		return allColumns(in, sample)
 	case in.Format == datafile.Arrow || in.Format == datafile.Parquet:
-		reason := fmt.Sprintf("ingestor '%s' decodes %s; give a table to one of its relays", e.Ingestor, format.Name(e.Codec))
-		return nil, false, &failure.UnusableFile{Path: in.Name, Reason: reason}
+		return nil, false, in.Unusable(fmt.Sprintf("ingestor '%s' decodes %s; give a table to one of its relays", e.Ingestor, format.Name(e.Codec)))
 	case text != nil:
 		return in.Texts(text), false, nil
 	case isSyslog:
@@ -125,18 +134,16 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 		return nil, false, err
 	}
 	records, err := p.sequence(e, whole)
-	return datafile.Records(records, nil), false, err
+	return file.Records(records, nil), false, err
 }
 
-// target returns nil where the records themselves are needed: by an error route, for their offsets, or to be dated.
-func (p *Plan) target(e *Entry) (*datafile.Target, error) {
+// needsRecords reports whether columns cannot stand for them: in an error route, for their offsets, or to be dated.
+func (p *Plan) needsRecords(e *Entry) bool {
 	if e.Plan == nil || e.Plan.GeneralRoute != nil || p.graph.timing != nil {
-		return nil, nil
+		return true
 	}
-	if _, is := e.Plan.Source.(*revision.KafkaSource); is {
-		return nil, nil
-	}
-	return datafile.NewTarget(e.Codec, e.Schema)
+	_, is := e.Plan.Source.(*revision.KafkaSource)
+	return is
 }
 
 // allColumns turns the rows of a table into objects with all of its columns, for a program that reads documents.

@@ -13,6 +13,7 @@ import (
 
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/runtime/batch"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution/offline"
 )
@@ -58,7 +59,7 @@ func pieces(records [][]byte, size int, silent func()) datafile.Cutter {
 			return datafile.Piece{}, io.EOF
 		}
 		count := min(size, len(records))
-		piece, err := datafile.Records(records[:count], nil)()
+		piece, err := file.Records(records[:count], nil)()
 		records, begun, piece.Idle = records[count:], true, silent != nil
 		return piece, err
 	}

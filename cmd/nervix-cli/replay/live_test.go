@@ -22,6 +22,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
 	"nervix/runtime/execution/offline"
@@ -263,7 +264,7 @@ func played(ctx context.Context, t require.TestingT, plan *Plan, records []timed
 			for ; len(left) > 0 && len(payloads) < size; left = left[1:] {
 				payloads = append(payloads, left[0].payload)
 			}
-			return datafile.Records(payloads, nil)()
+			return file.Records(payloads, nil)()
 		}
 		feeds = append(feeds, plan.Entries("ingestor:" + name)[0].Feed(cut, func(err error) { s.add(err.Error()) }))
 	}

@@ -17,6 +17,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/runtime/batch"
+	"nervix/runtime/codec/file"
 	"nervix/runtime/execution/offline"
 	"nervix/runtime/report"
 	"nervix/runtime/text/instant"
@@ -135,7 +136,7 @@ func (t *timing) apply(ctx context.Context, cut datafile.Cutter, start int64) (_
 			numbered = datafile.AppendWith(numbered, record, member)
 			records[i] = slices.Clip(numbered[from:])
 		}
-		if err := replay.Play(ctx, []offline.Feed{plan.Entries("")[0].Feed(datafile.Records(records, nil), func(error) {})}); err != nil {
+		if err := replay.Play(ctx, []offline.Feed{plan.Entries("")[0].Feed(file.Records(records, nil), func(error) {})}); err != nil {
 			return piece, err
 		}
 		now, _ := replay.Now()

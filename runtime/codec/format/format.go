@@ -74,6 +74,8 @@ func Decoder(plan *revision.Codec, schema *revision.Schema, files content.Files)
 		return decoder(syslog.NewDecoder(plan, schema))
 	case *revision.TextWire:
 		return text.NewDecoder(plan, schema)
+	case *revision.ParquetWire:
+		return decoder(text.NewObjectDecoder(plan, schema, 0, len(schema.Fields)))
 	}
 	return nil, &failure.CodecMismatch{Codec: plan.Name}
 }

@@ -94,7 +94,12 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (*Decoder, error)
 	if err != nil {
 		return nil, err
 	}
-	d := &Decoder{fields: fields, index: memberIndex(fields), strict: wire.Strict, columns: columns, vectors: hasVectors()}
+	return DecoderOf(from, fields, wire.Strict, columns)
+}
+
+// DecoderOf is NewDecoder for fields that need no wire schema.
+func DecoderOf(from *revision.Codec, fields []codec.Field, strict bool, columns *codec.Columns) (*Decoder, error) {
+	d := &Decoder{fields: fields, index: memberIndex(fields), strict: strict, columns: columns, vectors: hasVectors()}
 	for i := range fields {
 		if !fields[i].Nested {
 			continue

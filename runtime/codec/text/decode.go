@@ -29,7 +29,7 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (codec.Decoder, e
 	if err != nil {
 		return nil, err
 	}
-	cells := cells{fields: codec.Named(from, schema), columns: columns}
+	cells := newCells(codec.Named(from, schema), columns)
 	switch wire.Format {
 	case revision.TextFormatCsv:
 		columns.Swelling().Possible = true
@@ -45,20 +45,48 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (codec.Decoder, e
 func Untyped(decoder codec.Decoder) {
 	if objects, is := decoder.(*json.Decoder); is {
 		objects.ReadCells(func(fields []codec.Field, columns *codec.Columns) json.Cell {
-			c := &cells{fields: fields, columns: columns}
+			c := newCells(fields, columns)
 			return func(field int, text []byte) error { return c.set(field, csv.Cell{Text: text}) }
 		})
 	}
+}
+
+// NewObjectDecoder compiles the decoder of Parquet for some fields of a schema. It gets the rows that are not converted
+// column to column, as JSON objects. Their strings are cells, or instants whatever the encoding of their field is.
+func NewObjectDecoder(from *revision.Codec, schema *revision.Schema, first, end int) (*json.Decoder, error) {
+	columns, err := codec.NewColumns(&revision.Schema{Fields: schema.Fields[first:end]})
+	if err != nil {
+		return nil, err
+	}
+	objects, err := json.DecoderOf(from, codec.Named(from, schema)[first:end], false, columns)
+	if err != nil {
+		return nil, err
+	}
+	objects.ReadCells(func(fields []codec.Field, columns *codec.Columns) json.Cell {
+		c := newCells(fields, columns)
+		return func(field int, text []byte) error {
+			if fields[field].Kind == datatype.KindDatetime && c.usual[field].Set(text, true, columns.Column(field), columns.Rows()) {
+				return nil
+			}
+			return c.set(field, csv.Cell{Text: text})
+		}
+	})
+	return objects, nil
 }
 
 // cells writes texts into the columns of their fields. Every decoder has one.
 type cells struct {
 	fields  []codec.Field
 	columns *codec.Columns
+	usual   []Usual
 	json    json.Scanner
 }
 
-func (c *cells) another() cells { return cells{fields: c.fields, columns: c.columns.Another()} }
+func newCells(fields []codec.Field, columns *codec.Columns) cells {
+	return cells{fields: fields, columns: columns, usual: make([]Usual, len(fields))}
+}
+
+func (c *cells) another() cells { return newCells(c.fields, c.columns.Another()) }
 
 // Rows implements codec.Decoder.
 func (c *cells) Rows() int { return c.columns.Rows() }
@@ -109,6 +137,9 @@ func (c *cells) set(i int, cell csv.Cell) error {
 		if column.Text = append(column.Text, cell.Text...); !column.EndText(row) {
 			return full()
 		}
+		return nil
+	}
+	if field.Plain() && c.usual[i].Set(cell.Text, true, column, row) {
 		return nil
 	}
 	switch text := bytes.TrimSpace(cell.Text); {

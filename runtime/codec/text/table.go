@@ -22,8 +22,8 @@ const (
 	fieldBytes = 8
 )
 
-// table decodes CSV. It is a codec.Sequencer of one file, whose header counts for all of its rows.
-type table struct {
+// Table decodes CSV. It is a codec.Sequencer of one file, whose header counts for all of its rows.
+type Table struct {
 	cells
 	wire    *revision.TextWire
 	scanner csv.Scanner
@@ -41,8 +41,8 @@ type table struct {
 	lines  int
 }
 
-func newTable(cells cells, wire *revision.TextWire) *table {
-	t := &table{
+func newTable(cells cells, wire *revision.TextWire) *Table {
+	t := &Table{
 		cells: cells, wire: wire, scanner: csv.Scanner{Separator: wire.Separator, Most: MaximumColumns + 1}, width: len(cells.fields),
 		optional: !slices.ContainsFunc(cells.fields, func(field codec.Field) bool { return !field.Optional }),
 	}
@@ -53,18 +53,18 @@ func newTable(cells cells, wire *revision.TextWire) *table {
 }
 
 // Another implements codec.Decoder.
-func (t *table) Another() codec.Decoder { return newTable(t.another(), t.wire) }
+func (t *Table) Another() codec.Decoder { return newTable(t.another(), t.wire) }
 
 // Header returns the names of the columns of the last header.
-func (t *table) Header() []string { return t.names }
+func (t *Table) Header() []string { return t.names }
 
 // AppendLines implements codec.Decoder: every line is a payload.
-func (t *table) AppendLines(body []byte, onError func(record int, err error)) int {
+func (t *Table) AppendLines(body []byte, onError func(record int, err error)) int {
 	return codec.Lines(t, body, onError)
 }
 
 // Append implements codec.Decoder.
-func (t *table) Append(payload []byte) (err error) {
+func (t *Table) Append(payload []byte) (err error) {
 	if len(bytes.TrimSpace(payload)) == 0 {
 		return malformed("the payload is empty")
 	}
@@ -86,15 +86,15 @@ func (t *table) Append(payload []byte) (err error) {
 }
 
 // AppendFirst implements codec.Sequencer. The header and blank rows count for the row behind them.
-func (t *table) AppendFirst(sequence []byte) (size int, err error) {
+func (t *Table) AppendFirst(sequence []byte) (size int, err error) {
 	for before := t.Rows(); size < len(sequence) && t.Rows() == before; {
 		var length int
 		t.row, length, err = t.scanner.Scan(sequence[size:], true, t.row[:0])
 		text := sequence[size : size+length]
 		switch awaitsHeader := t.wire.Header && !t.headed; {
 		case err != nil:
-		case t.lines == 0 && announced(text) != 0:
-			if separator := announced(text); separator != t.wire.Separator {
+		case t.lines == 0 && Announced(text) != 0:
+			if separator := Announced(text); separator != t.wire.Separator {
 				err = malformed("the line sep= names another separator; the codec needs SEPARATOR " + strconv.QuoteRune(rune(separator)))
 			}
 		case len(t.row) > MaximumColumns:
@@ -104,7 +104,7 @@ func (t *table) AppendFirst(sequence []byte) (size int, err error) {
 			t.headed, err = true, t.match(text)
 		default:
 			t.columns.Begin()
-			err = t.end(t.record())
+			err = t.end(t.record(t.row))
 		}
 		if err != nil {
 			return 0, (&failure.InPayload{Line: t.lines + 1}).WithCause(err)
@@ -114,8 +114,8 @@ func (t *table) AppendFirst(sequence []byte) (size int, err error) {
 	return size, nil
 }
 
-// announced returns the separator that a line such as sep=; names, which spreadsheets write first; 0 for any other line.
-func announced(line []byte) byte {
+// Announced returns the separator that a line such as sep=; names, which spreadsheets write first; 0 for any other line.
+func Announced(line []byte) byte {
 	line = bytes.TrimRight(line, "\r\n")
 	if len(line) != len("sep=;") || !bytes.EqualFold(line[:4], []byte("sep=")) || !strings.Contains(separators, string(line[4:])) {
 		return 0
@@ -129,7 +129,7 @@ const separators = ",;\t|"
 func malformed(reason string) error { return &failure.MalformedPayload{Format: "CSV", Reason: reason} }
 
 // match finds the columns of the fields in the row, which is the header with a text. Payloads mostly repeat it.
-func (t *table) match(text []byte) error {
+func (t *Table) match(text []byte) error {
 	switch {
 	case bytes.Equal(text, t.header):
 		return nil
@@ -147,7 +147,7 @@ func (t *table) match(text []byte) error {
 		field := &t.fields[i]
 		switch t.places[i] = csv.Find(names, field.Name); {
 		case t.places[i] < 0 && !field.Optional:
-			advice := separatorAdvice(names)
+			advice := SeparatorAdvice(names)
 			if spelling := spellingAdvice(field.Name, names...); spelling != "" {
 				advice = "; " + spelling
 			}
@@ -157,14 +157,14 @@ func (t *table) match(text []byte) error {
 		}
 	}
 	if slices.Max(t.places) < 0 {
-		return malformed("the header has no column for any field" + separatorAdvice(names))
+		return malformed("the header has no column for any field" + SeparatorAdvice(names))
 	}
 	t.header = append(t.header, text...)
 	return nil
 }
 
-// separatorAdvice ends the failure of a header that seems to have another separator.
-func separatorAdvice(names []string) string {
+// SeparatorAdvice ends the failure of a first row that seems to have another separator.
+func SeparatorAdvice(names []string) string {
 	at := strings.IndexAny(names[0], separators)
 	if len(names) > 1 || at < 0 {
 		return ""
@@ -183,18 +183,25 @@ func spellingAdvice(field string, names ...string) string {
 	return ""
 }
 
-// record writes the row. Cells that are missing at its end have no value. Further ones are refused even if they are empty:
+// AppendCells decodes a row that is cut already, under the last header. It reports false, and leaves no row, for one
+// about which only Append can tell.
+func (t *Table) AppendCells(row []csv.Cell) bool {
+	t.columns.Begin()
+	return !csv.Blank(row) && t.end(t.record(row)) == nil
+}
+
+// record writes a row. Cells that are missing at its end have no value. Further ones are refused even if they are empty:
 // a separator within a value may have shifted the row.
-func (t *table) record() error {
-	if len(t.row) > t.width && !csv.Blank(t.row) {
-		return malformed("the row has " + strconv.Itoa(len(t.row)) + " cells instead of " + strconv.Itoa(t.width))
+func (t *Table) record(row []csv.Cell) error {
+	if len(row) > t.width && !csv.Blank(row) {
+		return malformed("the row has " + strconv.Itoa(len(row)) + " cells instead of " + strconv.Itoa(t.width))
 	}
 	for i, place := range t.places {
 		var err error
-		if place < 0 || place >= len(t.row) {
+		if place < 0 || place >= len(row) {
 			err = t.absent(i)
 		} else {
-			err = t.set(i, t.row[place])
+			err = t.set(i, row[place])
 		}
 		if err != nil {
 			return err

@@ -91,7 +91,7 @@ const longestPlain = 2048
 
 // plainLine returns the first line and its size with its end, if only separators have a meaning in it; else 0.
 func (s *Scanner) plainLine(text []byte) (line []byte, size int) {
-	if s.Padded || s.Most != 0 {
+	if s.Padded || s.Most != 0 && s.Most <= longestPlain {
 		return nil, 0
 	}
 	end := bytes.IndexByte(text[:min(len(text), longestPlain)], '\n')

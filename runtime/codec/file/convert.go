@@ -1,4 +1,4 @@
-package datafile
+package file
 
 import (
 	"math"
@@ -15,35 +15,44 @@ import (
 	"nervix/runtime/columnar"
 )
 
-// as returns the values as the column of a field with a type; nil if one of them needs a closer look. The column is made
+// As returns the values as the column of a field with a type; nil if one of them needs a closer look. The column is made
 // anew from the buffers, so that a damaged file fails here and not in the graph.
-func (p *arrowPart) as(field *codec.Field, t arrow.DataType) arrow.Array {
-	c := conversion{to: t, rows: p.values.Len()}
-	if p.values.NullN() > 0 {
-		if !field.Optional || len(p.values.NullBitmapBytes()) == 0 {
+func (p *Part) As(field *codec.Field, t arrow.DataType) arrow.Array {
+	c := conversion{to: t, rows: p.Values.Len()}
+	if p.Values.NullN() > 0 {
+		if !field.Optional || len(p.Values.NullBitmapBytes()) == 0 {
 			return nil
 		}
-		c.validity = bitsOf(p.values.Data(), 0)
+		c.validity = bitsOf(p.Values.Data(), 0)
 	}
-	switch same := p.values.DataType().ID() == t.ID(); {
+	switch same := p.Values.DataType().ID() == t.ID(); {
+	case field.Verbatim:
+	case field.Decimal:
+		if from, is := p.Values.(*array.Decimal128); is && field.Kind == datatype.KindI64 && scaleOf(from) == field.Places {
+			return decimals(&c, from, math.MaxInt64, func(digits int64) int64 { return digits })
+		}
 	case field.Kind == datatype.KindString:
-		return c.texts(p.values)
+		return c.texts(p.Values)
 	case field.Kind == datatype.KindDatetime:
-		return c.instants(p.values, p.times.Zone == nil)
+		return c.instants(p.Values, p.spelling.Zone == nil)
 	case field.Kind == datatype.KindBool && same:
-		truths := bitsOf(p.values.Data(), 1)
+		truths := bitsOf(p.Values.Data(), 1)
 		for i, valid := range c.validity {
 			truths[i] &= valid
 		}
 		return columnar.Fixed(t, c.rows, c.validity, truths)
 	case field.Kind <= datatype.KindF64 && same:
-		if column := c.fixed(p.values.Data(), columnar.Width(field.Kind)); finite(column) {
+		if column := c.fixed(p.Values.Data(), columnar.Width(field.Kind)); p.spelling.NaN || Finite(column) {
 			return column
 		}
-	case field.Kind == datatype.KindI64 && p.values.DataType().ID() == arrow.INT32:
-		return scaled(&c, p.values.(*array.Int32).Values(), 1)
-	case field.Kind == datatype.KindF64 && p.values.DataType().ID() == arrow.DECIMAL128:
-		return c.decimals(p.values.(*array.Decimal128))
+	case field.Kind == datatype.KindI64 && p.Values.DataType().ID() == arrow.INT32:
+		return scaled(&c, p.Values.(*array.Int32).Values(), 1)
+	case field.Kind == datatype.KindF64 && p.Values.DataType().ID() == arrow.DECIMAL128:
+		from := p.Values.(*array.Decimal128)
+		if scale := scaleOf(from); scale >= 0 && scale <= codec.ShortDigits {
+			unit := math.Pow10(scale)
+			return decimals(&c, from, int64(math.Pow10(codec.ShortDigits))-1, func(digits int64) float64 { return float64(digits) / unit })
+		}
 	}
 	return nil
 }
@@ -79,15 +88,15 @@ func (c *conversion) fixed(from arrow.ArrayData, width int) arrow.Array {
 	return columnar.Fixed(c.to, c.rows, c.validity, values)
 }
 
-// finite reports whether a column has neither NaN nor an infinity.
-func finite(column arrow.Array) bool {
+// Finite reports whether a column has neither NaN nor an infinity.
+func Finite(column arrow.Array) bool {
 	switch c := column.(type) {
 	case *array.Float64:
 		return allFinite(c.Values())
 	case *array.Float32:
 		return allFinite(c.Values())
 	case array.ListLike:
-		return finite(c.ListValues())
+		return Finite(c.ListValues())
 	}
 	return true
 }
@@ -130,20 +139,18 @@ func scaled[T ~int32 | ~int64](c *conversion, from []T, factor int64) arrow.Arra
 	return columnar.Fixed(c.to, c.rows, c.validity, arrow.GetBytes(values))
 }
 
-// decimals converts those of at most decimalDigits.
-func (c *conversion) decimals(from *array.Decimal128) arrow.Array {
-	scale := int(from.DataType().(arrow.DecimalType).GetScale())
-	if scale < 0 || scale > decimalDigits {
-		return nil
-	}
-	values, unit, limit := make([]float64, c.rows), math.Pow10(scale), math.Pow10(decimalDigits)
+func scaleOf(from *array.Decimal128) int { return int(from.DataType().(arrow.DecimalType).GetScale()) }
+
+// decimals converts those whose digits make at most some number.
+func decimals[T int64 | float64](c *conversion, from *array.Decimal128, most int64, convert func(digits int64) T) arrow.Array {
+	values := make([]T, c.rows)
 	for row, value := range from.Values()[:c.rows] {
 		switch low := int64(value.LowBits()); {
 		case c.null(row):
-		case value.HighBits() != low>>63 || math.Abs(float64(low)) >= limit:
+		case value.HighBits() != low>>63 || low > most || low < -most:
 			return nil
 		default:
-			values[row] = float64(low) / unit
+			values[row] = convert(low)
 		}
 	}
 	return columnar.Fixed(c.to, c.rows, c.validity, arrow.GetBytes(values))

@@ -1,4 +1,4 @@
-package datafile
+package file
 
 import (
 	"bufio"
@@ -13,19 +13,19 @@ import (
 
 // checked lets next read only row groups whose pages match their checksums. The Arrow module ignores those, and would
 // give other values for a damaged page.
-func (in *Input) checked(next func() (arrowBatch, error), file io.ReaderAt, meta *metadata.FileMetaData) func() (arrowBatch, error) {
+func (s *Stream) checked(next func() (Batch, error), step int64, file io.ReaderAt, meta *metadata.FileMetaData) func() (Batch, error) {
 	group, ahead := 0, int64(0)
-	return func() (arrowBatch, error) {
-		for ; ahead < pieceRecords && group < meta.NumRowGroups(); group++ {
+	return func() (Batch, error) {
+		for ; ahead < step && group < meta.NumRowGroups(); group++ {
 			rows := meta.RowGroup(group)
 			for column := range rows.NumColumns() {
 				if chunk, err := rows.ColumnChunk(column); err == nil && damaged(file, chunk) {
-					return arrowBatch{}, unusable(in.Name, fmt.Sprintf("it is damaged: in row group %d, a page of column %d does not match its checksum", group+1, column+1))
+					return Batch{}, s.Unusable(fmt.Sprintf("it is damaged: in row group %d, a page of column %d does not match its checksum", group+1, column+1))
 				}
 			}
 			ahead += rows.NumRows()
 		}
-		ahead -= pieceRecords
+		ahead -= step
 		return next()
 	}
 }
@@ -35,13 +35,17 @@ func (in *Input) checked(next func() (arrowBatch, error), file io.ReaderAt, meta
 func damaged(file io.ReaderAt, chunk *metadata.ColumnChunkMetaData) bool {
 	pages := bufio.NewReader(io.NewSectionReader(file, startOf(chunk), chunk.TotalCompressedSize()))
 	headers := thrift.NewTCompactProtocolConf(&thrift.StreamTransport{Reader: pages}, nil)
+	var room []byte
 	for {
 		size, sum, has := pageHeader(headers)
 		if !has {
 			return false
 		}
+		if room == nil { // each read may be a request to a store
+			room = make([]byte, max(1, min(chunk.TotalCompressedSize(), columnBytes)))
+		}
 		found := crc32.NewIEEE()
-		if _, err := io.CopyN(found, pages, int64(size)); err != nil {
+		if copied, _ := io.CopyBuffer(found, io.LimitReader(pages, int64(size)), room); copied < int64(size) {
 			return false // early writers gave a chunk too small a size
 		}
 		if found.Sum32() != uint32(sum) {

@@ -1,9 +1,9 @@
-package datafile
+package file
 
 import (
+	"bytes"
 	"context"
-	"encoding/binary"
-	"os"
+	"errors"
 
 	"github.com/apache/arrow-go/v18/parquet"
 	"github.com/apache/arrow-go/v18/parquet/metadata"
@@ -12,36 +12,33 @@ import (
 )
 
 // mendedFooter returns the footer of a file whose schema the Arrow module would refuse or misread, with one that it reads
-// and that has the same pages. It is nil for any other file, and for a damaged one, of which the module says more.
-func mendedFooter(file *os.File) *metadata.FileMetaData {
-	var end [8]byte
-	info, err := file.Stat()
-	if err == nil {
-		_, err = file.ReadAt(end[:], info.Size()-int64(len(end)))
+// and that has the same pages. It is nil for any other file, and for most damaged ones, of which the module says more.
+func mendedFooter(from Seekable) (*metadata.FileMetaData, error) {
+	footer, err := footerOf(from, "PAR1")
+	if footer == nil {
+		return nil, err
 	}
-	size := int64(binary.LittleEndian.Uint32(end[:]))
-	if err != nil || string(end[4:]) != "PAR1" || size > info.Size() {
-		return nil
+	ctx, buffer, meta := context.Background(), &thrift.TMemoryBuffer{Buffer: bytes.NewBuffer(footer)}, new(metadata.FileMetaData)
+	protocol := thrift.NewTCompactProtocolConf(buffer, &thrift.TConfiguration{MaxMessageSize: int32(len(footer))})
+	allocate(&meta.FileMetaData)
+	err = meta.Read(ctx, protocol)
+	if refusal, is := errors.AsType[thrift.TProtocolException](err); is && refusal.TypeId() == thrift.SIZE_LIMIT {
+		return nil, errors.New("its footer counts more than it holds") // and the module would make room for all of that
 	}
-	footer := make([]byte, size)
-	if _, err := file.ReadAt(footer, info.Size()-int64(len(end))-size); err != nil {
-		return nil
-	}
-	ctx, buffer, meta := context.Background(), thrift.NewTMemoryBuffer(), new(metadata.FileMetaData)
-	_, _ = buffer.Write(footer) // it cannot fail
-	protocol := thrift.NewTCompactProtocolConf(buffer, nil)
-	if allocate(&meta.FileMetaData); meta.Read(ctx, protocol) != nil || meta.IsSetEncryptionAlgorithm() || !mendSchema(meta) {
-		return nil
+	if err != nil || meta.IsSetEncryptionAlgorithm() || !mendSchema(meta) {
+		return nil, nil
 	}
 	buffer.Reset()
-	if meta.ColumnOrders = nil; meta.Write(ctx, protocol) != nil {
-		return nil
+	meta.ColumnOrders = nil
+	if meta.Write(ctx, protocol) != nil {
+		return nil, nil
 	}
-	if meta, err = metadata.NewFileMetaData(buffer.Bytes(), nil); err != nil {
-		return nil
+	meta, err = metadata.NewFileMetaData(buffer.Bytes(), nil)
+	if err != nil {
+		return nil, nil
 	}
-	meta.SetSourceFileSize(info.Size())
-	return meta
+	meta.SetSourceFileSize(from.Size())
+	return meta, nil
 }
 
 // allocate makes a value of a type whose name the Arrow module keeps to itself.

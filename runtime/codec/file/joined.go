@@ -1,4 +1,4 @@
-package datafile
+package file
 
 import (
 	"bytes"
@@ -13,7 +13,7 @@ import (
 const arrowSeam, parquetSeam = "ARROW1ARROW1\x00\x00", "PAR1PAR1"
 
 // refuseJoined fails if a file has a seam behind an offset, with the length of a footer before it.
-func (in *Input) refuseJoined(file io.ReaderAt, from int64, seam string) error {
+func (s *Stream) refuseJoined(file io.ReaderAt, from int64, seam string) error {
 	const lengthBytes = 4
 	piece := make([]byte, 1<<20)
 	for start := from; ; start += int64(len(piece) - lengthBytes - len(seam)) {
@@ -25,7 +25,7 @@ func (in *Input) refuseJoined(file io.ReaderAt, from int64, seam string) error {
 			}
 			at += ahead
 			if footer := int64(binary.LittleEndian.Uint32(piece[at-lengthBytes:])); footer > smallestFooter && footer < start+int64(at)-from {
-				return unusable(in.Name, "it holds several files, one behind the other; give each by its name")
+				return s.Unusable("it holds several files, one behind the other; give each by its name")
 			}
 		}
 		if err != nil {

@@ -1,4 +1,4 @@
-package datafile
+package file
 
 import (
 	"bytes"
@@ -8,11 +8,13 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/parquet"
 	"github.com/apache/arrow-go/v18/parquet/compress"
-	"github.com/apache/arrow-go/v18/parquet/file"
+	pqfile "github.com/apache/arrow-go/v18/parquet/file"
 	"github.com/apache/arrow-go/v18/parquet/metadata"
 	"github.com/apache/arrow-go/v18/parquet/pqarrow"
 	"github.com/apache/arrow-go/v18/parquet/schema"
@@ -42,33 +44,15 @@ func (q quickSnappy) DecodeWithError(to, from []byte) ([]byte, error) {
 	return compress.Decode(q.Codec, to, from)
 }
 
-// parquetColumns reads the columns of a file side by side.
-type parquetColumns struct {
-	in *Input
-	// readers has nil for those that nobody wants.
-	readers []*pqarrow.ColumnReader
-}
-
-// only leaves out the columns of no member, unless no other would count the rows. p may be nil.
-func (p *parquetColumns) only(members []member) {
-	if p == nil || len(members) == 0 {
-		return
-	}
-	wanted := make([]*pqarrow.ColumnReader, len(p.readers))
-	for _, m := range members {
-		wanted[m.column] = p.readers[m.column]
-	}
-	p.readers = wanted
-}
-
-func (p *parquetColumns) next() (arrowBatch, error) {
-	batch, failures := arrowBatch{columns: make([]arrow.Array, len(p.readers))}, make([]error, len(p.readers))
-	sideBySide(p.in.threads, len(p.readers), func(i int) {
-		if p.readers[i] == nil {
+// nextColumns reads the wanted columns of Parquet side by side.
+func (t *Table) nextColumns(s *Stream, rows int64) (Batch, error) {
+	batch, failures := Batch{columns: make([]arrow.Array, len(t.readers))}, make([]error, len(t.readers))
+	sideBySide(t.Threads, len(t.readers), func(i int) {
+		if t.readers[i] == nil {
 			return
 		}
-		failures[i] = p.in.guarded(func() error {
-			chunks, err := p.readers[i].NextBatch(pieceRecords)
+		failures[i] = s.Guarded(Parquet, func() error {
+			chunks, err := t.readers[i].NextBatch(rows)
 			if err != nil || chunks.Len() == 0 {
 				return cmp.Or(err, io.EOF)
 			}
@@ -79,12 +63,12 @@ func (p *parquetColumns) next() (arrowBatch, error) {
 	for i, column := range batch.columns {
 		switch {
 		case failures[i] != nil:
-			return arrowBatch{}, failures[i]
+			return Batch{}, failures[i]
 		case column == nil:
-		case batch.rows > 0 && batch.rows != column.Len():
-			return arrowBatch{}, unusable(p.in.Name, "it is damaged: its columns differ in length")
+		case batch.Rows > 0 && batch.Rows != column.Len():
+			return Batch{}, s.Unusable("it is damaged: its columns differ in length")
 		default:
-			batch.rows = column.Len()
+			batch.Rows = column.Len()
 		}
 	}
 	return batch, nil
@@ -99,53 +83,98 @@ func indexes(count int) []int {
 	return list
 }
 
-func (in *Input) openParquet(from positioned) error {
-	properties := parquet.NewReaderProperties(allocator)
+// sideBySide calls a function for each index below a count, on at most so many threads, and waits for all.
+func sideBySide(threads, count int, do func(i int)) {
+	var taken atomic.Int64
+	work := func() {
+		for i := int(taken.Add(1)); i <= count; i = int(taken.Add(1)) {
+			do(i - 1)
+		}
+	}
+	var others sync.WaitGroup
+	for range min(threads, count) - 1 {
+		others.Go(work)
+	}
+	work()
+	others.Wait()
+}
+
+// A server shares its memory, and each of its reads may be a request to a store. It aims at batches of servedBytes, and
+// at as much in the buffers of all columns. No buffer has more than servedBuffer.
+const servedBytes, servedBuffer = 16 << 20, 256 << 20
+
+func (s *Stream) openParquet(from Seekable, served bool) (*Table, error) {
+	room := allocator
+	if served {
+		room.most = servedBuffer
+	}
+	properties := parquet.NewReaderProperties(room)
 	properties.BufferedStreamEnabled = true // or each column of a row group is read as a whole
-	opened, err := file.NewParquetReader(from, file.WithReadProps(properties), file.WithMetadata(mendedFooter(from.File)))
+	mended, err := mendedFooter(from)
+	if err != nil {
+		return nil, err
+	}
+	opened, err := pqfile.NewParquetReader(from, pqfile.WithReadProps(properties), pqfile.WithMetadata(mended))
+	if err != nil {
+		return nil, err
+	}
+	meta, t, step := opened.MetaData(), new(Table), int64(PieceRecords)
+	if err := cmp.Or(s.refuseJoined(from, endOfColumns(meta), parquetSeam), checkArrowSchema(meta)); err != nil {
+		return nil, err
+	}
+	for i := range meta.NumRowGroups() {
+		group := meta.RowGroup(i)
+		t.rows += group.NumRows()
+		if served && group.NumRows() > 0 {
+			step = min(step, max(1, servedBytes/max(1, group.TotalByteSize()/group.NumRows())))
+		}
+	}
+	if served {
+		properties.BufferSize = max(properties.BufferSize, int64(min(columnBytes, servedBytes/max(1, meta.Schema.NumColumns()))))
+	}
+	t.next = s.checked(func() (Batch, error) { return t.nextColumns(s, step) }, step, from, meta)
+	err = t.describe(opened, room)
+	if err == nil && len(t.readers) == 0 {
+		err = s.Unusable("it has no column")
+	}
+	if err != nil {
+		return nil, err
+	}
+	return t, nil
+}
+
+// describe finds the types of the columns of Parquet, and makes their readers.
+func (t *Table) describe(opened *pqfile.Reader, room bounded) (err error) {
+	meta := opened.MetaData()
+	t.Int96, err = int96AsBytes(meta)
 	if err != nil {
 		return err
 	}
-	if err := in.refuseJoined(from.File, endOfColumns(opened.MetaData()), parquetSeam); err != nil {
-		return err
-	}
-	if err := checkArrowSchema(opened.MetaData()); err != nil {
-		return err
-	}
-	int96, err := int96AsBytes(opened.MetaData())
+	reader, err := pqarrow.NewFileReader(opened, pqarrow.ArrowReadProperties{PreAllocBinaryData: true}, room)
 	if err != nil {
 		return err
 	}
-	reader, err := pqarrow.NewFileReader(opened, pqarrow.ArrowReadProperties{PreAllocBinaryData: true}, allocator)
-	if err != nil {
-		return err
-	}
-	declared, err := durationsAsIntegers(reader, opened.MetaData())
+	t.declared, err = durationsAsIntegers(reader, meta)
 	if err != nil {
 		return err
 	}
 	for i := range reader.Manifest.Fields {
-		if t := withTexts(&reader.Manifest.Fields[i], opened.MetaData().Schema); t != nil {
-			declared[i] = t
+		if declared := withTexts(&reader.Manifest.Fields[i], meta.Schema); declared != nil {
+			t.declared[i] = declared
 		}
 	}
-	var opaque []*schema.Column
-	for _, column := range opened.MetaData().Schema.Columns() {
+	for _, column := range meta.Schema.Columns() {
 		switch column.LogicalType().(type) {
 		case schema.IntervalLogicalType, schema.BSONLogicalType:
-			opaque = append(opaque, column)
+			t.Opaque = append(t.Opaque, column)
 		}
 	}
-	readers, fields, err := reader.GetFieldReaders(context.Background(), indexes(opened.MetaData().Schema.NumColumns()), indexes(opened.NumRowGroups()))
-	if err == nil && len(readers) == 0 {
-		return unusable(in.Name, "it has no column")
-	} else if err == nil {
-		columns := &parquetColumns{in, readers}
-		next := in.checked(columns.next, from.File, opened.MetaData())
-		in.batches = &arrowTable{schema: fields, next: next, parquet: columns, int96: int96, declared: declared, opaque: opaque}
-		if found := opened.MetaData().KeyValueMetadata().FindValue(pandasKey); found != nil {
-			in.batches.pandas = *found
-		}
+	if found := meta.KeyValueMetadata().FindValue(pandasKey); found != nil {
+		t.Pandas = *found
+	}
+	t.readers, t.Schema, err = reader.GetFieldReaders(context.Background(), indexes(meta.Schema.NumColumns()), indexes(opened.NumRowGroups()))
+	if err == nil && t.Pandas == "" {
+		t.Pandas, _ = t.Schema.Metadata().GetValue(pandasKey)
 	}
 	return err
 }
@@ -188,7 +217,7 @@ func withTexts(field *pqarrow.SchemaField, columns *schema.Schema) arrow.DataTyp
 	if id := field.Field.Type.ID(); id == arrow.BINARY || id == arrow.STRING {
 		switch columns.Column(field.ColIndex).LogicalType().(type) {
 		case schema.JSONLogicalType:
-			return documentType
+			return DocumentType
 		case schema.EnumLogicalType:
 			return arrow.BinaryTypes.String
 		}
