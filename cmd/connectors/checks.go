@@ -27,7 +27,7 @@ func Checks() connector.Checks {
 	c.SinkRules = map[string]connector.Rules{kafka.Name: kafka.SinkRules(), mqtt.Name: mqtt.SinkRules(), nats.Name: nats.SinkRules()}
 	c.SinkRules[driver.Iceberg], c.SinkRules[driver.Parquet], c.SinkRules[driver.Lines] = lake.IcebergRules(), lake.ObjectRules(), lake.ObjectRules()
 	c.SinkRules[driver.MySQL], c.SinkRules[driver.MongoDB] = mysql.Rules(), mongodb.Rules()
-	c.SourceRules[driver.JetStream] = nats.StreamRules()
+	c.SourceRules[driver.JetStream], c.SourceRules[driver.File] = nats.StreamRules(), lake.ObjectRules()
 	c.SourceRules[driver.RabbitMQ], c.SinkRules[driver.RabbitMQ] = rabbitmq.Rules(), rabbitmq.Rules()
 	c.SourceRules[driver.SQS], c.SinkRules[driver.SQS] = sqs.Rules(), sqs.Rules()
 	c.SourceRules[driver.Pulsar], c.SinkRules[driver.Pulsar] = pulsar.Rules(), pulsar.Rules()

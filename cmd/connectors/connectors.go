@@ -4,6 +4,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/application"
 	"nervix/runtime/connector/clickhouse"
+	"nervix/runtime/connector/files"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/connector/kafka"
 	"nervix/runtime/connector/lake"
@@ -25,13 +26,14 @@ type connectors struct {
 	table   *intake.Table
 	clients *application.Table
 	folders lake.Folders
+	sources files.Folders
 }
 
 // Registry returns the openers. Endpoints take their records from one table, and handles meet their steps in the other.
-// Emitters may write files within the folders.
-func Registry(folders ...string) func(*intake.Table, *application.Table) connector.Registry {
+// Emitters may write files within some folders, and ingestors may read those within others.
+func Registry(written, read []string) func(*intake.Table, *application.Table) connector.Registry {
 	return func(table *intake.Table, clients *application.Table) connector.Registry {
-		return connector.NewRegistry(connectors{table, clients, folders}).WithAskers(map[string]connector.AskerOpener{
+		return connector.NewRegistry(connectors{table, clients, written, read}).WithAskers(map[string]connector.AskerOpener{
 			"POSTGRES": postgres.OpenAsker, "REDIS": redis.OpenAsker, "HTTP": web.OpenAsker,
 		})
 	}
@@ -41,7 +43,7 @@ func (connectors) IcebergSink() connector.SinkOpener   { return lake.OpenIceberg
 func (c connectors) ParquetSink() connector.SinkOpener { return c.folders.OpenParquet }
 func (c connectors) LinesSink() connector.SinkOpener   { return c.folders.OpenLines }
 
-func (connectors) FileSource() connector.SourceOpener { return nil }
+func (c connectors) FileSource() connector.SourceOpener { return c.sources.Open }
 
 func (connectors) HTTPSource() connector.SourceOpener       { return web.OpenPoll }
 func (connectors) HTTPSink() connector.SinkOpener           { return web.OpenSink }

@@ -27,9 +27,11 @@ type Payloads struct {
 	// Record holds rows that need no codec, one for each record. Its columns have exactly the types of the ingestor's
 	// schema, and the graph keeps them.
 	Record arrow.RecordBatch
-	// Log has the rows of Record from Offset on, as that of a Position has its record; it may be nil.
+	// Log has the records from Offset on, as that of a Position has its own; it may be nil.
 	Log    *ack.Log
 	Offset int64
+	// File is nil unless they come from a file. They then have a Log, and no Positions.
+	File *FilePart
 	// Positions tells where each of Records lies at its source; nil when the source has no such
 	// positions.
 	Positions []Position
@@ -137,6 +139,9 @@ type SourceConfig struct {
 	Framing Framing
 	// Codec lets a source that knows the shape of its records refuse them as a whole; it may be nil.
 	Codec *revision.Codec
+	// Schema is that of the codec's rows. Originals tells that a row may still be refused with its payload, so that no Record will do.
+	Schema    *revision.Schema
+	Originals bool
 	// Retained is told how many bytes the system keeps for the source; it may be nil.
 	Retained func(bytes int64)
 	// Signaling is the protocol of the endpoint or the client; nil without one.

@@ -16,6 +16,8 @@ type Flights struct {
 	Most int
 	// Longest is the age at which an open attempt is hurried; 0 for never.
 	Longest time.Duration
+	// Ahead lets several attempts be open even if the window does not defer, for a source whose records need not gather.
+	Ahead bool
 
 	window  *ack.Window
 	group   int
@@ -44,7 +46,7 @@ func (f *Flights) Empty() bool { return len(f.open) == 0 }
 func (f *Flights) Room() int {
 	switch {
 	case f.Empty():
-	case !f.window.Defers():
+	case !f.window.Defers() && !f.Ahead:
 		return 0
 	case !f.window.Grows():
 		return max(0, min(f.group, f.Most)-f.records)

@@ -11,7 +11,8 @@ import (
 type OffsetStore interface {
 	// Load returns what was saved last; nil when nothing was. After failure.StateUnavailable a later call may succeed.
 	Load(ctx context.Context) (*checkpoint.Offsets, error)
-	// Save returns when the positions are durable. The record is not changed afterwards.
+	// Save returns when the positions are durable. The record is not changed afterwards. If its Files follow, the save before
+	// it has succeeded, and Load returns the digests of both.
 	Save(ctx context.Context, offsets *checkpoint.Offsets) error
 }
 

@@ -42,6 +42,8 @@ func (a *arrears) settle(number int32, asked int64) {
 // A source that cannot see a backlog has caught up whenever it runs.
 func (s *Source) caughtUp() int64 {
 	switch {
+	case s.finished:
+		return s.at
 	case s.causes != 0:
 		return None
 	case !s.surveyed:

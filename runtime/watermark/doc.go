@@ -5,7 +5,8 @@
 // time that it has been idle. Its stall is the domain time that it spent paused, disconnected or reading a backlog,
 // which no window counts as silence.
 //
-// A row from the future moves no watermark. A source that has delivered nothing holds nobody back.
+// A row from the future moves no watermark. A source that has delivered nothing holds nobody back, and neither does
+// one that has finished: its watermark is the domain time.
 //
 // The connector says what it reads, and the ingestor which times the rows had. The package knows no graph: a barrier
 // of package node carries the answers behind the rows that were read before.

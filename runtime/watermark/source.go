@@ -77,6 +77,8 @@ type Source struct {
 	quiet    int64 // that of the partition whose lap ended last
 	arrears  arrears
 	given    int64 // no watermark that was given so far is later
+	// finished tells that no record will come any more.
+	finished bool
 }
 
 // pace tells a delayed stream from a backlog. Both keep a source busy with old rows, but the times of the stream
@@ -349,7 +351,7 @@ func (s *Source) Doubt() { s.Survey()([]int32{Unknown}) }
 func (s *Source) Watermark() (mark int64) {
 	s.update(func() {
 		switch s.given = s.at; {
-		case !s.dated:
+		case !s.dated, s.finished:
 			mark = s.at
 		case s.surveyed && s.bound == Any && s.latest != None:
 			mark = None // the first records have come since the last report

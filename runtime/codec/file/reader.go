@@ -93,7 +93,7 @@ func (g Group) From(first int) Group {
 // Reader reads a file as a server does: by a codec, and without a guess. It refuses no single record, but leaves that to
 // the decoder of the codec. However the groups fall, a file always has the same records.
 type Reader struct {
-	// Objects asks for every row of Parquet as a payload.
+	// Objects asks for every row of a table as a payload.
 	Objects bool
 
 	format  *Format

@@ -20,7 +20,7 @@ func (r *Reader) openCSV(wire *revision.TextWire) (func() (Group, error), error)
 	}
 	return func() (Group, error) {
 		row, err := rows.await()
-		for size := 0; row != nil && size < PieceBytes && len(r.lines) < r.format.rows && table.AppendCells(rows.cells); row = rows.find() {
+		for size := 0; !r.Objects && row != nil && size < PieceBytes && len(r.lines) < r.format.rows && table.AppendCells(rows.cells); row = rows.find() {
 			size, r.lines = size+len(row), append(r.lines, int64(rows.Passed+1))
 			rows.pass(row)
 		}

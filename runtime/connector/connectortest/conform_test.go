@@ -15,8 +15,10 @@ type fixtures struct{ suite *testing.T }
 
 // Package application has the tests of producers and consumers.
 func (fixtures) ClientSource() SourceFixture { return nil }
-func (fixtures) FileSource() SourceFixture   { return nil }
 func (fixtures) ClientSink() SinkFixture     { return nil }
+
+// Package lake has those of files, whose records no sender sends one by one.
+func (fixtures) FileSource() SourceFixture { return nil }
 
 // connecting lets the wrapper of a fixture keep Connect. It is nil for a sink that did not open.
 func connecting(sink connector.Sink) connector.ConnectingSink {

@@ -116,5 +116,9 @@ func TestForeignReadersSeeWhatWasWritten(t *testing.T) {
 		}
 		require.ElementsMatch(t, []string{`{"at":"2026-01-05 00:00:00+00:00","id":18446744073709551615,"k":"\u00e4/+ %="}`, `{"at":null,"id":2,"k":null}`},
 			weed.Foreign(t, "objects", "parquet", "s3://objects/a b"))
+		r := newReading(t, "S3")
+		r.config.Client, r.plan.Location = config.Client, "s3://objects/a b"
+		r.config.Codec, r.config.Schema = &revision.Codec{Wire: &revision.ParquetWire{}}, &revision.Schema{Fields: config.Columns[:1]}
+		require.ElementsMatch(t, []string{"18446744073709551615", "2"}, r.once())
 	})
 }

@@ -26,10 +26,10 @@ const (
 // Folders are those within which clients of TYPE FOLDER may write.
 type Folders []string
 
-// CheckObjects is the Check of TO PARQUET and TO LINES.
+// CheckObjects is the Check of TO PARQUET, TO LINES and FROM FILES.
 func CheckObjects(client *revision.Client, _ bool) error { return storage.Check(client) }
 
-// ObjectRules are those of TO PARQUET and TO LINES.
+// ObjectRules are those of TO PARQUET, TO LINES and FROM FILES.
 func ObjectRules() connector.Rules { return connector.Rules{Name: locationFault} }
 
 // IcebergRules are those of TO ICEBERG.

@@ -34,7 +34,7 @@ func (e *offsets) Load(ctx context.Context) (*checkpoint.Offsets, error) {
 // Save replaces it.
 func (e *offsets) Save(ctx context.Context, next *checkpoint.Offsets) error {
 	if e.reign == nil {
-		e.last.Store(next)
+		e.last.Store(nodestate.FollowOffsets(e.last.Load(), next))
 		return nil
 	}
 	w, err := nodestate.OffsetsWrite(next)

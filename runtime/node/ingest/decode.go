@@ -35,6 +35,7 @@ func (n *ingestor) decode(group *decoded, a *arrivals) {
 	if n.headers && rows > 0 && len(a.Headers) <= 1 {
 		group.addHeaders(shared(a.Headers), rows)
 	}
+	group.run = a.run(from, a.next)
 	if from == 0 {
 		n.announce(a, records)
 	}
@@ -68,6 +69,10 @@ func (n *ingestor) decodePart(group *decoded, a *arrivals) {
 
 // decodeRecords decodes the records before an end.
 func (n *ingestor) decodeRecords(group *decoded, a *arrivals, end int) {
+	if a.File != nil && a.File.Damage != nil {
+		group.note(a.next, a.File.Damage)
+		a.next = end
+	}
 	for i := a.next; i < end; i++ {
 		rows, err := n.append(group.decoder, a.Records[i])
 		if err != nil {
@@ -113,7 +118,7 @@ func (n *ingestor) announce(a *arrivals, records int) {
 	if n.acknowledges() {
 		a.root = ack.NewRoot(records, n.host.Env().Tracker)
 		n.window.Add(a.root, a.size)
-		n.follow(a.root, a.Positions)
+		n.follow(a.root, &a.Payloads)
 	}
 }
 

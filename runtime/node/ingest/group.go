@@ -26,12 +26,20 @@ type decoded struct {
 	bytes   int64 // of the payloads, as they are accounted
 	// positions are those of the rows; empty unless a program reads them, or the rows have event times.
 	positions []connector.Position
+	// run is where the rows lie in the log of a source of files; the zero value for other sources.
+	run run
 	// headers are those of the rows; nil unless a program reads them.
 	headers *header.Rows
 	// originals are those of the rows; empty unless a refusal for the event time would need them.
 	originals []original
 	refused   []refusedRecord
 	verdict   *timeVerdict // nil unless a sender waits for it
+}
+
+// run is consecutive records of a log.
+type run struct {
+	first, last int64
+	unordered   bool
 }
 
 // size returns the number of records that wait for the task.

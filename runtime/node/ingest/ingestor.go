@@ -94,6 +94,8 @@ type ingestor struct {
 	// unread counts the feeds of a replay that have more records, and misdated tells that it feeds a row whose time moves nothing.
 	unread   int
 	misdated bool
+	// fed counts the rows that it has fed.
+	fed int64
 
 	joins    joins
 	holds    holds
@@ -154,6 +156,8 @@ func (n *ingestor) admitPart(ctx context.Context, a *arrivals) error {
 			n.awaitVerdict(ctx, v, a.Piece)
 		}
 		return err
+	case a.File != nil:
+		// A group has one run of offsets.
 	case n.turns != nil && a.Positions != nil && n.host.NeedsMarks():
 		// In one group, a payload that comes again right behind itself would pass for more of its rows, and be late for them.
 	case a.size <= sharedBytes:
@@ -339,7 +343,7 @@ func (n *ingestor) process(ctx context.Context, group *decoded) {
 		group.giveVerdict()
 	}
 	if r.Count() > 0 {
-		n.observe(r, group.positions)
+		n.observe(r, group)
 		n.host.FanOut(ctx, r)
 	}
 }

@@ -178,3 +178,20 @@ func TestAnIngestorThatMayHaveASuccessorTakesNothing(t *testing.T) {
 	stale = nil
 	require.Equal(t, watermark.Any, mark())
 }
+
+func TestRowsOfFilesHavePositionsAndMarksOnlyInTimeOrder(t *testing.T) {
+	for unordered, second := range map[bool]int64{false: int64(100 * time.Second), true: watermark.None} {
+		p := newPages(t)
+		for i, at := range []string{"1970-01-01T00:01:40Z", "1970-01-01T00:00:01Z"} {
+			_, err := p.work.Admit(t.Context(), connector.Payloads{
+				Records: [][]byte{[]byte("at\n" + at)}, Log: &p.log, Offset: int64(7 + i),
+				File: &connector.FilePart{Lines: []int64{2}, Starts: []connector.Start{{}}, Unordered: unordered},
+			})
+			require.NoError(t, err)
+		}
+		shares, marks := p.rows()
+		require.Equal(t, []int64{watermark.None, second}, marks)
+		require.Same(t, &p.log, shares[1].Position().Log)
+		require.EqualValues(t, 8, shares[1].Position().Offset)
+	}
+}

@@ -41,7 +41,7 @@ func (n *ingestor) makeSource(ctx context.Context, unit revision.Identity, notic
 	if plan.Rewind != nil {
 		config.Rewound = *plan.Rewind
 	}
-	config.Codec = n.codec
+	config.Codec, config.Schema, config.Originals = n.codec, env.Schema(n.codec.Schema), n.checksTime && n.refusals != nil
 	config.Retained = func(bytes int64) {
 		labels := metric.TargetLabels{Domain: config.Domain, TargetKind: identity.Kind.String(), Target: identity.Name}
 		env.Metrics.RetainedWalBytes.With(labels).Set(float64(bytes))

@@ -16,12 +16,14 @@ import (
 	"nervix/runtime/connector"
 )
 
-// position returns what is known of the place of a record. One from a file, or from the backlog of another system,
-// has the topic that the ingestor names.
+// position returns what is known of the place of a record. One of a replay, or from the backlog of another system,
+// has the topic that the ingestor names. One of FROM FILES has its path and line as topic and offset.
 func (n *ingestor) position(payloads *connector.Payloads, record int) connector.Position {
 	switch {
 	case payloads.Positions != nil:
 		return payloads.Positions[record]
+	case payloads.File != nil:
+		return connector.Position{Topic: payloads.File.Path, Partition: connector.NoPartition, Offset: payloads.File.Lines[record]}
 	case payloads.Metadata != nil:
 		return *payloads.Metadata[record]
 	case payloads.Topics != nil:
@@ -53,6 +55,7 @@ var metadataFields = map[string]func(array.Builder, *connector.Position){
 	"topic":   appendTopic,
 	"subject": appendTopic,
 	"table":   appendTopic,
+	"path":    appendTopic,
 	"peer_addr": func(b array.Builder, p *connector.Position) {
 		if p.Topic == "" {
 			b.AppendNull()
@@ -61,7 +64,8 @@ var metadataFields = map[string]func(array.Builder, *connector.Position){
 		}
 	},
 	"partition": func(b array.Builder, p *connector.Position) { b.(*array.Int32Builder).UnsafeAppend(p.Partition) },
-	"offset":    func(b array.Builder, p *connector.Position) { b.(*array.Int64Builder).UnsafeAppend(p.Offset) },
+	"offset":    appendOffset,
+	"line":      appendOffset,
 	"tombstone": appendTombstone,
 	"deleted":   appendTombstone,
 	"key": func(b array.Builder, p *connector.Position) {
@@ -86,6 +90,10 @@ var metadataFields = map[string]func(array.Builder, *connector.Position){
 			b.AppendNull()
 		}
 	},
+}
+
+func appendOffset(b array.Builder, p *connector.Position) {
+	b.(*array.Int64Builder).UnsafeAppend(p.Offset)
 }
 
 func appendTombstone(b array.Builder, p *connector.Position) {

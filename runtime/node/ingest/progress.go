@@ -19,7 +19,14 @@ import (
 )
 
 // follow prepares for the records of an attempt to come again: by their positions, if their source has a log.
-func (n *ingestor) follow(root *ack.Root, positions []connector.Position) {
+func (n *ingestor) follow(root *ack.Root, payloads *connector.Payloads) {
+	if log, first := payloads.Log, payloads.Offset; log != nil {
+		root.Locate(func(record int) (*ack.Log, int64) { return log, first + int64(record) })
+	}
+	if payloads.File != nil {
+		return
+	}
+	positions := payloads.Positions
 	if !slices.ContainsFunc(positions, func(at connector.Position) bool { return at.Log != nil }) {
 		if n.host.NeedsWatermark() && root.Len() > 0 {
 			end := n.progress.Attempt()
@@ -77,13 +84,12 @@ func (n *ingestor) arrive(times []int64) (marks []int64) {
 }
 
 // observe tells the progress of the source the times of the selected rows, and gives the rows their marks.
-// positions are those of the rows; empty without partitions.
-func (n *ingestor) observe(r *operator.Rows, positions []connector.Position) {
-	progress, marked := n.progress, n.host.NeedsMarks()
+func (n *ingestor) observe(r *operator.Rows, group *decoded) {
+	progress, marked, positions := n.progress, n.host.NeedsMarks(), group.positions
 	if !progress.Wanted() || n.misdated {
 		return
 	}
-	if len(positions) > 0 && positions[0].Partition == connector.NoPartition && positions[0].Offset == 0 {
+	if group.run != (run{}) || len(positions) > 0 && positions[0].Partition == connector.NoPartition && positions[0].Offset == 0 {
 		positions = nil
 	}
 	if marked {
@@ -103,10 +109,13 @@ func (n *ingestor) observe(r *operator.Rows, positions []connector.Position) {
 			}
 		}
 	}
+	if len(positions) == 0 {
+		progress.Observe(0, group.run.first, group.run.last, times, marks)
+	}
 	observeRuns(progress, positions, times, marks)
 	if marked {
-		for i := range positions {
-			if positions[i].Unordered {
+		for i := range marks {
+			if group.run.unordered || i < len(positions) && positions[i].Unordered {
 				marks[i] = watermark.None
 			}
 		}
@@ -118,9 +127,6 @@ func (n *ingestor) observe(r *operator.Rows, positions []connector.Position) {
 
 // observeRuns observes each run of ascending offsets of one partition. The rows of one payload share its offset.
 func observeRuns(progress *watermark.Source, positions []connector.Position, times, marks []int64) {
-	if len(positions) == 0 {
-		progress.Observe(0, 0, 0, times, marks)
-	}
 	for len(positions) > 0 {
 		first, n := &positions[0], 1
 		for n < len(positions) && positions[n].Partition == first.Partition && positions[n].Lane == first.Lane && positions[n].Offset >= positions[n-1].Offset {

@@ -19,10 +19,10 @@ func (n *ingestor) admitRecord(ctx context.Context, a *arrivals) error {
 	group, rows := n.newGroup(), int(a.Record.NumRows())
 	n.returnDecoder(group)
 	n.announce(a, rows)
-	if log, first := a.Log, a.Offset; log != nil {
-		a.root.Locate(func(row int) (*ack.Log, int64) { return log, first + int64(row) })
+	group.columns, group.run = slices.Clone(a.Record.Columns()), a.run(0, rows)
+	for row := 0; n.positions && row < rows; row++ {
+		group.positions = append(group.positions, n.position(&a.Payloads, row))
 	}
-	group.columns = slices.Clone(a.Record.Columns())
 	group.add(ack.Records(a.root), rows, n.arrival(a.Payloads))
 	n.charge(group, a, true, 0)
 	n.sealed = append(n.sealed, group)

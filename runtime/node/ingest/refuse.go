@@ -64,6 +64,9 @@ func (n *ingestor) arrivals(payloads connector.Payloads) arrivals {
 	if a.Lines == nil && a.Piece != nil {
 		a.starts = a.Piece.Starts
 	}
+	if a.File != nil {
+		a.starts = a.File.Starts
+	}
 	needsOriginals := n.refusals != nil || n.checksTime
 	if a.Lines == nil || !needsOriginals && n.turns == nil {
 		return a
@@ -91,6 +94,14 @@ func (a *arrivals) start(record int) connector.Start {
 	return connector.Start{}
 }
 
+// run returns where some records lie in the log of their files.
+func (a *arrivals) run(from, to int) run {
+	if a.File == nil {
+		return run{}
+	}
+	return run{a.Offset + int64(from), a.Offset + int64(to-1), a.File.Unordered}
+}
+
 // original copies what a refusal needs: the source reuses the memory of its payloads.
 func (n *ingestor) original(a *arrivals, record int) original {
 	kept := original{record: record, start: a.start(record)}
@@ -98,8 +109,8 @@ func (n *ingestor) original(a *arrivals, record int) original {
 		return kept
 	}
 	kept.payload = slices.Clone(a.Records[record])
-	if a.Positions != nil {
-		kept.position = new(a.Positions[record])
+	if a.Positions != nil || a.File != nil {
+		kept.position = new(n.position(&a.Payloads, record))
 	}
 	if len(a.Headers) > 0 {
 		kept.headers = a.Headers[min(record, len(a.Headers)-1)]
@@ -115,12 +126,24 @@ func (n *ingestor) refuseUndecodable(group *decoded, a *arrivals, bad connector.
 		a.Piece.Refused = append(a.Piece.Refused, bad)
 	}
 	if n.refusals == nil {
-		n.general(n.failures.decode, (&failure.DecodeFailed{Format: format.Name(n.codec), Ingestor: n.host.Identity().Name}).WithCause(bad.Err))
+		n.general(n.failures.decode, n.undecodable(a.File, bad.Err))
 		share.Resolve(nil)
 		return
 	}
 	n.countFailure(n.failures.decode)
 	group.refused = append(group.refused, refusedRecord{n.original(a, bad.Record), "decode", bad.Err, n.arrival(a.Payloads), share, before})
+}
+
+// undecodable returns what is logged of a record that did not decode. The file may be nil.
+func (n *ingestor) undecodable(file *connector.FilePart, cause error) error {
+	switch {
+	case file == nil:
+	case file.Damage != nil:
+		return cause
+	default:
+		cause = (&failure.ReadFailed{Path: file.Path}).WithCause(cause)
+	}
+	return (&failure.DecodeFailed{Format: format.Name(n.codec), Ingestor: n.host.Identity().Name}).WithCause(cause)
 }
 
 // refuseUntimely applies the policy to a row without a usable event time.

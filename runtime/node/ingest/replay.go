@@ -115,6 +115,12 @@ var inserted = []connector.Header{{Name: "operation", Value: "insert"}}
 
 // describeFed gives records from a file the metadata that they cannot do without. They were written when they arrived.
 func (n *ingestor) describeFed(part *decoded) {
+	if _, files := n.plan.Source.(*revision.FileSource); files {
+		for i := range part.positions {
+			n.fed++
+			part.positions[i].Offset = n.fed
+		}
+	}
 	_, captured := n.plan.Source.(*revision.PostgresSource)
 	if !captured && !n.plan.TimestampMetadata {
 		return

@@ -70,8 +70,9 @@ func (sourcePlace) VisitPulsarSource(s *revision.PulsarSource) string     { retu
 
 func (sourcePlace) VisitJetStreamSource(s *revision.JetStreamSource) string     { return s.Stream }
 func (sourcePlace) VisitRedisStreamSource(s *revision.RedisStreamSource) string { return s.Stream }
-func (sourcePlace) VisitFileSource(s *revision.FileSource) string               { return s.Location }
-func (sourcePlace) VisitPostgresSource(s *revision.PostgresSource) string       { return s.Publication }
+func (sourcePlace) VisitFileSource(s *revision.FileSource) string { return s.Location }
+
+func (sourcePlace) VisitPostgresSource(s *revision.PostgresSource) string { return s.Publication }
 
 func (p sourcePlace) VisitZeroMQSource(s *revision.ZeroMQSource) string {
 	return p.Clients[s.Client].Name
@@ -141,8 +142,8 @@ func (o *refusalRoute) recordColumns(refused []refusedRecord) []arrow.Array {
 		record := &refused[i]
 		text(shape.RefusedRecordPayload, string(record.payload))
 		text(shape.RefusedRecordPayloadBase64, base64.StdEncoding.EncodeToString(record.payload))
-		if record.position != nil && strings.HasPrefix(o.source, driver.Kafka) {
-			text(shape.RefusedRecordSource, driver.Kafka+" "+record.position.Topic) // the ingestor may read several
+		if system, _, _ := strings.Cut(o.source, " "); record.position != nil && (system == driver.Kafka || system == driver.File) {
+			text(shape.RefusedRecordSource, system+" "+record.position.Topic) // the ingestor may read several
 		} else {
 			text(shape.RefusedRecordSource, o.source)
 		}

@@ -11,7 +11,7 @@
 // A chain needs nothing else of its store, so it means the same on another node. Package replica takes it there, in
 // pieces, and tells by its Position which copy is the newest.
 //
-// The positions of a source whose domain owns them are a chain of one section. They are written when the
+// The positions of a source whose domain owns them are a chain of records in place of rows. They are written when the
 // source asks, because it acknowledges by them.
 //
 // A claim ties the places under the name of a domain to one life of it, so that a namesake inherits nothing.

@@ -8,18 +8,51 @@ import (
 // offsetsMeaning is the fingerprint of all positions.
 const offsetsMeaning = "offsets"
 
-// OffsetsWrite returns the write that replaces the positions of a source. Its one section has the record in place of rows.
+// OffsetsWrite returns the write of the positions of a source. Its sections have records in place of rows. Only the
+// digests of files take more than one section, or follow an earlier write.
 func OffsetsWrite(offsets *checkpoint.Offsets) (Write, error) {
-	data, err := offsets.Encode()
-	if err != nil {
-		return Write{}, err
+	parts, files := []checkpoint.Offsets{*offsets}, offsets.Files
+	if files != nil {
+		last := *files
+		for parts = nil; len(last.Digests) > pieceBytes; last.Digests, last.Follows = last.Digests[pieceBytes:], true {
+			parts = append(parts, checkpoint.Offsets{Files: &checkpoint.Files{Digests: last.Digests[:pieceBytes], Follows: last.Follows}})
+		}
+		parts = append(parts, *offsets)
+		parts[len(parts)-1].Files = &last
 	}
-	return offsetsWrite(data)
+	var records [][]byte
+	for i := range parts {
+		data, err := parts[i].Encode()
+		if err != nil {
+			return Write{}, err
+		}
+		records = append(records, data)
+	}
+	w, err := offsetsWrite(records...)
+	w.Whole = files == nil || !files.Follows
+	return w, err
 }
 
-func offsetsWrite(record []byte) (Write, error) {
-	section, err := encodeSection(checkpoint.Section{Rows: record})
-	return Write{Whole: true, Fingerprint: []byte(offsetsMeaning), Sections: []message.Chunk{{Bytes: section}}}, err
+func offsetsWrite(records ...[]byte) (Write, error) {
+	w := Write{Whole: true, Fingerprint: []byte(offsetsMeaning)}
+	for _, record := range records {
+		section, err := encodeSection(checkpoint.Section{Rows: record})
+		if err != nil {
+			return Write{}, err
+		}
+		w.Sections = append(w.Sections, message.Chunk{Bytes: section})
+	}
+	return w, nil
+}
+
+// FollowOffsets returns the positions after a write. The former ones, which may be nil, must get no other successor.
+func FollowOffsets(former, written *checkpoint.Offsets) *checkpoint.Offsets {
+	if written.Files == nil || !written.Files.Follows || former == nil || former.Files == nil {
+		return written
+	}
+	joined, files := *written, *written.Files
+	joined.Files, files.Digests, files.Follows = &files, append(former.Files.Digests, files.Digests...), false
+	return &joined
 }
 
 // LoadOffsets returns the positions of a source that were written last; nil when none were. No write of the place runs
@@ -29,13 +62,17 @@ func (s *Store) LoadOffsets(place Place) (*checkpoint.Offsets, error) {
 	if header == nil || header.Sections == 0 {
 		return nil, err
 	}
-	stored, err := s.section(place, header.First)
-	if err != nil {
-		return nil, err
-	}
-	offsets, err := checkpoint.DecodeOffsets(stored.Rows)
-	if err != nil {
-		return nil, corrupt(place, "offsets", err)
+	var offsets *checkpoint.Offsets
+	for number := range header.Sections {
+		stored, err := s.section(place, header.First+number)
+		if err != nil {
+			return nil, err
+		}
+		written, err := checkpoint.DecodeOffsets(stored.Rows)
+		if err != nil {
+			return nil, corrupt(place, "offsets", err)
+		}
+		offsets = FollowOffsets(offsets, written)
 	}
 	return offsets, nil
 }

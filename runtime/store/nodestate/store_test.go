@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -379,6 +380,26 @@ func TestOffsetsAreDurable(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, places)
 	require.NoError(t, crashed.Close())
+	require.NoError(t, store.Close())
+}
+
+// The digests of files may be larger than a record, and a write adds to them.
+func TestDigestsFollowEachOther(t *testing.T) {
+	store := open(t, vfs.NewMem())
+	files := func(next int64, follows bool, digests []byte) *checkpoint.Offsets {
+		return &checkpoint.Offsets{Rewind: 1, Files: &checkpoint.Files{Next: next, Follows: follows, Digests: digests}}
+	}
+	many := slices.Repeat([]byte("abc"), 6<<20)
+	for _, step := range [][2]*checkpoint.Offsets{
+		{files(1, false, many), files(1, false, many)},
+		{files(2, true, []byte("d")), files(2, false, slices.Concat(many, []byte("d")))},
+		{files(3, false, []byte("e")), files(3, false, []byte("e"))},
+	} {
+		require.NoError(t, saveOffsets(store, place, step[0]))
+		found, err := store.LoadOffsets(place)
+		require.NoError(t, err)
+		require.True(t, step[1].Equal(found))
+	}
 	require.NoError(t, store.Close())
 }
 

@@ -38,7 +38,8 @@ type servers struct {
 
 const logSource = "KAFKA log TOPIC rows OFFSET BY CONSUMER GROUP totals"
 
-func startServers(t *testing.T, tb table, nodes int, logPartitions int32) *servers {
+// startServers takes further settings in pairs.
+func startServers(t *testing.T, tb table, nodes int, logPartitions int32, pairs ...string) *servers {
 	broker, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(logPartitions, sides[:]...), kfake.GroupMinSessionTimeout(time.Millisecond))
 	require.NoError(t, err)
 	t.Cleanup(broker.Close)
@@ -48,9 +49,11 @@ func startServers(t *testing.T, tb table, nodes int, logPartitions int32) *serve
 	s.writer, err = kgo.NewClient(kgo.SeedBrokers(broker.ListenAddrs()...), kgo.DefaultProduceTopic("rows"), kgo.RecordPartitioner(kgo.RoundRobinPartitioner()))
 	require.NoError(t, err)
 	t.Cleanup(s.writer.Close)
-	s.Cluster = localcluster.Start(t, localcluster.Config{
-		Binaries: programs(t), Nodes: nodes, Settings: map[string]string{"raft-tick": "250ms", "node-unavailability-interval": "5s"},
-	})
+	settings := map[string]string{"raft-tick": "250ms", "node-unavailability-interval": "5s"}
+	for pair := range slices.Chunk(pairs, 2) {
+		settings[pair[0]] = pair[1]
+	}
+	s.Cluster = localcluster.Start(t, localcluster.Config{Binaries: programs(t), Nodes: nodes, Settings: settings})
 	return s
 }
 

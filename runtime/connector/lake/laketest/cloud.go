@@ -26,9 +26,10 @@ type Cloud struct {
 	t     testing.TB
 	fault atomic.Pointer[Fault]
 
-	mu      sync.Mutex
-	objects map[string][]byte
-	tables  map[string]object
+	mu       sync.Mutex
+	objects  map[string][]byte
+	versions map[string]int
+	tables   map[string]object
 }
 
 // Fault answers a request in place of the cloud. It may let the cloud serve it.
@@ -38,12 +39,15 @@ type object = map[string]any
 
 // NewCloud starts one, until the test ends. secure may be nil.
 func NewCloud(t testing.TB, secure *tls.Config) *Cloud {
-	c := &Cloud{t: t, objects: map[string][]byte{}, tables: map[string]object{}}
+	c := &Cloud{t: t, objects: map[string][]byte{}, versions: map[string]int{}, tables: map[string]object{}}
 	routes := http.NewServeMux()
 	routes.HandleFunc("PUT /lake/{key...}", func(w http.ResponseWriter, r *http.Request) { c.put(w, r, r.PathValue("key")) })
 	routes.HandleFunc("POST /upload/storage/v1/b/lake/o", func(w http.ResponseWriter, r *http.Request) { c.put(w, r, r.URL.Query().Get("name")) })
 	routes.HandleFunc("GET /lake/{key...}", c.get)
 	routes.HandleFunc("GET /storage/v1/b/lake/o/{key}", c.get)
+	routes.HandleFunc("GET /lake/{$}", c.listS3)
+	routes.HandleFunc("GET /storage/v1/b/lake/o", c.listGCS)
+	routes.HandleFunc("GET /lake", c.listAzure)
 	routes.HandleFunc("GET /v1/config", func(w http.ResponseWriter, _ *http.Request) { answer(w, object{"overrides": object{"prefix": "main"}}) })
 	routes.HandleFunc("/v1/main/namespaces/{namespace}/tables/{table}", c.serveTable)
 	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -121,16 +125,9 @@ func (c *Cloud) put(w http.ResponseWriter, r *http.Request, key string) {
 		http.Error(w, `{"error":{"errors":[{"reason":"conditionNotMet"}]}}`, http.StatusPreconditionFailed)
 	default:
 		c.objects[key] = content
+		c.versions[key]++
 		w.Header().Set("ETag", `"1"`)
 		answer(w, object{"name": key})
-	}
-}
-
-func (c *Cloud) get(w http.ResponseWriter, r *http.Request) {
-	if content := c.Objects(r.PathValue("key"))[r.PathValue("key")]; content != nil {
-		_, _ = w.Write(content) // the client notices
-	} else {
-		http.NotFound(w, r)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
+	"encoding/xml"
 	"maps"
 	"net/http"
 	"net/url"
@@ -87,20 +88,26 @@ func (a azure) useKey(settings connector.Settings, from, account, text string) e
 	return nil
 }
 
-// signedText is what Shared Key signs of a request without a query.
+// signedText is what Shared Key signs of a request.
 func signedText(request *http.Request, account string, size int) string {
 	lines, length := []string{request.Method}, ""
 	if size > 0 {
 		length = strconv.Itoa(size)
 	}
 	// The empty lines are standard headers that no request has.
-	lines = append(lines, "", "", length, "", request.Header.Get("Content-Type"), "", "", "", request.Header.Get("If-None-Match"), "", "")
+	lines = append(lines, "", "", length, "", request.Header.Get("Content-Type"), "", "",
+		request.Header.Get("If-Match"), request.Header.Get("If-None-Match"), "", request.Header.Get("Range"))
 	for _, name := range slices.Sorted(maps.Keys(request.Header)) {
 		if strings.HasPrefix(name, "X-Ms-") {
 			lines = append(lines, strings.ToLower(name)+":"+request.Header.Get(name))
 		}
 	}
-	return strings.Join(append(lines, "/"+account+request.URL.EscapedPath()), "\n")
+	lines = append(lines, "/"+account+request.URL.EscapedPath())
+	query := request.URL.Query()
+	for _, name := range slices.Sorted(maps.Keys(query)) {
+		lines = append(lines, name+":"+query.Get(name))
+	}
+	return strings.Join(lines, "\n")
 }
 
 func (a azure) useSignature(settings connector.Settings, from, signature string) error {
@@ -109,7 +116,7 @@ func (a azure) useSignature(settings connector.Settings, from, signature string)
 		return settings.Invalid(from, "must have a shared access signature, with its parameter sig")
 	}
 	a.login = func(request *http.Request, _ []byte) error {
-		request.URL.RawQuery = query.Encode()
+		request.URL.RawQuery = strings.TrimPrefix(request.URL.RawQuery+"&"+query.Encode(), "&")
 		return nil
 	}
 	return nil
@@ -131,15 +138,19 @@ func (a azure) useApplication(settings connector.Settings, c *clientconfig.Azure
 	return err
 }
 
-func (a azure) request(ctx context.Context, method string, at location.Location, header http.Header, body []byte) (http.Header, []byte, error) {
+func (a azure) target(at location.Location) *url.URL {
+	return Below(Below(a.Address, at.Bucket), strings.Split(at.Key, "/")...)
+}
+
+func (a azure) request(ctx context.Context, method string, target *url.URL, header http.Header, body []byte) (http.Header, []byte, error) {
 	header.Set("X-Ms-Version", azureVersion)
 	header.Set("X-Ms-Date", time.Now().UTC().Format(http.TimeFormat))
-	return a.Call(ctx, method, Below(Below(a.Address, at.Bucket), strings.Split(at.Key, "/")...), header, body)
+	return a.Call(ctx, method, target, header, body)
 }
 
 func (a azure) Put(ctx context.Context, at location.Location, content []byte) error {
 	header := http.Header{"Content-Type": {"application/octet-stream"}, "If-None-Match": {"*"}, "X-Ms-Blob-Type": {"BlockBlob"}}
-	answered, _, err := a.request(ctx, http.MethodPut, at, header, content)
+	answered, _, err := a.request(ctx, http.MethodPut, a.target(at), header, content)
 	if err == nil && answered.Get("ETag") == "" {
 		return a.Foreign("a stored blob has no ETag")
 	}
@@ -147,6 +158,50 @@ func (a azure) Put(ctx context.Context, at location.Location, content []byte) er
 }
 
 func (a azure) Get(ctx context.Context, at location.Location) ([]byte, error) {
-	_, content, err := a.request(ctx, http.MethodGet, at, http.Header{}, nil)
+	_, content, err := a.request(ctx, http.MethodGet, a.target(at), http.Header{}, nil)
 	return content, err
+}
+
+func (a azure) page(ctx context.Context, container, prefix, token string) (objects []Object, next string, _ error) {
+	target := Below(a.Address, container)
+	target.RawQuery = "restype=container&comp=list"
+	if prefix != "" {
+		target.RawQuery += "&prefix=" + Escape(prefix)
+	}
+	if token != "" {
+		target.RawQuery += "&marker=" + Escape(token)
+	}
+	_, answer, err := a.request(ctx, http.MethodGet, target, http.Header{}, nil)
+	if err != nil {
+		return nil, "", err
+	}
+	var listing struct {
+		XMLName    xml.Name `xml:"EnumerationResults"`
+		NextMarker string
+		Blobs      []struct {
+			Name struct {
+				Text    string `xml:",chardata"`
+				Encoded bool   `xml:",attr"`
+			}
+			Tag  string `xml:"Properties>Etag"`
+			Size int64  `xml:"Properties>Content-Length"`
+		} `xml:"Blobs>Blob"`
+	}
+	if xml.Unmarshal(answer, &listing) != nil {
+		return nil, "", a.Foreign("the answer is no listing of blobs")
+	}
+	for _, blob := range listing.Blobs {
+		if blob.Name.Encoded {
+			if blob.Name.Text, err = url.PathUnescape(blob.Name.Text); err != nil {
+				return nil, "", a.Foreign("a listed name is not encoded")
+			}
+		}
+		objects = append(objects, Object{blob.Name.Text, bare(blob.Tag), blob.Size})
+	}
+	return objects, listing.NextMarker, nil
+}
+
+func (a azure) part(ctx context.Context, at location.Location, version, bytes string) ([]byte, string, error) {
+	answered, content, err := a.request(ctx, http.MethodGet, a.target(at), http.Header{"Range": {bytes}, "If-Match": {`"` + version + `"`}}, nil)
+	return content, bare(answered.Get("ETag")), err
 }

@@ -36,8 +36,8 @@ func TestEmulatorOfAzure(t *testing.T) {
 	key, err := base64.StdEncoding.DecodeString(laketest.SecretKey)
 	require.NoError(t, err)
 	mac := hmac.New(sha256.New, key)
-	mac.Write([]byte(strings.Join([]string{"account", "rwc", "b", "co", "", "2099-01-01T00:00:00Z", "", "", "2019-02-02", ""}, "\n")))
-	signature := "sv=2019-02-02&sp=rwc&ss=b&srt=co&se=2099-01-01T00:00:00Z&sig=" + url.QueryEscape(base64.StdEncoding.EncodeToString(mac.Sum(nil)))
+	mac.Write([]byte(strings.Join([]string{"account", "rwlc", "b", "co", "", "2099-01-01T00:00:00Z", "", "", "2019-02-02", ""}, "\n")))
+	signature := "sv=2019-02-02&sp=rwlc&ss=b&srt=co&se=2099-01-01T00:00:00Z&sig=" + url.QueryEscape(base64.StdEncoding.EncodeToString(mac.Sum(nil)))
 	store := func(setting, value string) Remote {
 		return opened(t, &revision.Client{Name: "c", System: "AZURE_BLOB", Settings: []revision.Setting{
 			{Key: "endpoint", Value: "http://" + address + "/account"}, {Key: "account_name", Value: "account"}, {Key: setting, Value: value},

@@ -33,7 +33,7 @@ type folder struct {
 	swept time.Time
 }
 
-func openFolder(settings connector.Settings, below location.Location, folders []string) (Store, error) {
+func openFolder(settings connector.Settings, below location.Location, folders []string, flag string) (*folder, error) {
 	var c clientconfig.Folder
 	if err := settings.Read(&c); err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ func openFolder(settings connector.Settings, below location.Location, folders []
 			return &folder{allowed: allowed, within: within, drafts: below.Below(unfinished).Key}, nil
 		}
 	}
-	return nil, settings.Invalid("path", "lies within no folder that the server's --sink-folders allows")
+	return nil, settings.Invalid("path", "lies within no folder that the server's "+flag+" allows")
 }
 
 // separated splits lists at their commas, unless the comma belongs to the name of a folder that exists.

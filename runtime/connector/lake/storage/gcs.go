@@ -88,3 +88,38 @@ func (g gcs) Get(ctx context.Context, at location.Location) ([]byte, error) {
 	_, content, err := g.Call(ctx, http.MethodGet, target, nil, nil)
 	return content, err
 }
+
+// page takes the generation for the version: the ETag also changes with the metadata.
+func (g gcs) page(ctx context.Context, bucket, prefix, token string) (objects []Object, next string, _ error) {
+	target := Below(g.Address, "storage", "v1", "b", bucket, "o")
+	target.RawQuery = "fields=" + Escape("kind,nextPageToken,items(name,generation,size)") + "&prefix=" + Escape(prefix)
+	if token != "" {
+		target.RawQuery += "&pageToken=" + Escape(token)
+	}
+	_, answer, err := g.Call(ctx, http.MethodGet, target, nil, nil)
+	if err != nil {
+		return nil, "", err
+	}
+	var listing struct {
+		Kind, NextPageToken string
+		Items               []struct {
+			Name, Generation string
+			Size             int64 `json:",string"`
+		}
+	}
+	if json.Unmarshal(answer, &listing) != nil || listing.Kind != "storage#objects" {
+		return nil, "", g.Foreign("the answer is no listing of objects")
+	}
+	for _, object := range listing.Items {
+		objects = append(objects, Object{object.Name, object.Generation, object.Size})
+	}
+	return objects, listing.NextPageToken, nil
+}
+
+func (g gcs) part(ctx context.Context, at location.Location, version, bytes string) ([]byte, string, error) {
+	target := Below(g.Address, "storage", "v1", "b", at.Bucket, "o", at.Key)
+	target.RawQuery = "alt=media&ifGenerationMatch=" + Escape(version)
+	// Otherwise GCS unpacks an object whose Content-Encoding is gzip, and ignores the range.
+	answered, content, err := g.Call(ctx, http.MethodGet, target, http.Header{"Range": {bytes}, "Accept-Encoding": {"gzip"}}, nil)
+	return content, answered.Get("X-Goog-Generation"), err
+}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/md5"
 	"encoding/base64"
+	"encoding/xml"
 	"maps"
 	"net/http"
 	"net/url"
@@ -129,4 +130,46 @@ func (s *s3) Put(ctx context.Context, at location.Location, content []byte) erro
 func (s *s3) Get(ctx context.Context, at location.Location) ([]byte, error) {
 	_, content, err := s.Call(ctx, http.MethodGet, s.target(at), nil, nil)
 	return content, err
+}
+
+func (s *s3) page(ctx context.Context, bucket, prefix, token string) (objects []Object, next string, _ error) {
+	target := s.target(location.Location{Bucket: bucket})
+	// XML cannot hold every key as it is.
+	target.RawQuery = "list-type=2&encoding-type=url&prefix=" + Escape(prefix)
+	if token != "" {
+		target.RawQuery += "&continuation-token=" + Escape(token)
+	}
+	_, answer, err := s.Call(ctx, http.MethodGet, target, nil, nil)
+	if err != nil {
+		return nil, "", err
+	}
+	var listing struct {
+		XMLName                             xml.Name `xml:"ListBucketResult"`
+		EncodingType, NextContinuationToken string
+		IsTruncated                         bool
+		Contents                            []struct {
+			Key, ETag string
+			Size      int64
+		}
+	}
+	if xml.Unmarshal(answer, &listing) != nil || listing.IsTruncated && listing.NextContinuationToken == "" {
+		return nil, "", s.Foreign("the answer is no listing of ListObjectsV2")
+	}
+	for _, object := range listing.Contents {
+		if listing.EncodingType == "url" {
+			if object.Key, err = url.QueryUnescape(object.Key); err != nil {
+				return nil, "", s.Foreign("a listed key is not encoded")
+			}
+		}
+		objects = append(objects, Object{object.Key, bare(object.ETag), object.Size})
+	}
+	if listing.IsTruncated {
+		next = listing.NextContinuationToken
+	}
+	return objects, next, nil
+}
+
+func (s *s3) part(ctx context.Context, at location.Location, version, bytes string) ([]byte, string, error) {
+	answered, content, err := s.Call(ctx, http.MethodGet, s.target(at), http.Header{"Range": {bytes}, "If-Match": {`"` + version + `"`}}, nil)
+	return content, bare(answered.Get("ETag")), err
 }

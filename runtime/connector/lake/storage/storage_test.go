@@ -9,6 +9,7 @@ import (
 	"encoding/pem"
 	"fmt"
 	"net/http"
+	"path"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -49,6 +50,26 @@ func keepsTheFirst(t *testing.T, store Remote, at location.Location) {
 	content, err := store.Get(t.Context(), at)
 	require.NoError(t, err)
 	require.Equal(t, "first", string(content))
+	listsAndReads(t, bucket{store.(paged)}, at)
+}
+
+// listsAndReads finds an object that holds "first".
+func listsAndReads(t *testing.T, archive Archive, at location.Location) {
+	folder, name := path.Split(at.Key)
+	at.Key = path.Clean(folder)
+	var found Object
+	require.NoError(t, archive.List(t.Context(), at, func(object Object) {
+		if object.Name == name {
+			found = object
+		}
+	}))
+	require.EqualValues(t, len("first"), found.Size)
+	part := make([]byte, 3)
+	require.NoError(t, archive.Read(t.Context(), at, found, part, 1))
+	require.Equal(t, "irs", string(part))
+	for _, other := range []Object{{name, "7", 5}, {name + "x", found.Version, 5}} {
+		require.ErrorIs(t, archive.Read(t.Context(), at, other, part, 1), ErrChanged)
+	}
 }
 
 func TestTLSWithACertificateOfTheClient(t *testing.T) {

@@ -1,0 +1,111 @@
+package files
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"nervix/runtime/connector/lake/storage"
+	"nervix/runtime/watermark"
+)
+
+// found is the result of a listing.
+type found struct {
+	watermark.Listing
+	began time.Time
+	// files are those to begin, in order.
+	files []storage.Object
+	// unsure tells of a version that only the next listing can show to be whole, and busy of records to read.
+	unsure, busy bool
+}
+
+// round is a listing that is read once the records before an offset are settled.
+type round struct {
+	watermark.Listing
+	end   int64
+	quiet bool
+}
+
+// list finds the files that are neither finished nor open.
+func (s *source) list(ctx context.Context) (*found, error) {
+	l, now := s.ledger, &found{Listing: s.config.Progress.List(), began: time.Now()}
+	open, waiting, matched := map[digest]bool{}, map[digest]time.Time{}, false
+	for _, f := range l.open {
+		open[f.digest], now.busy = true, now.busy || !f.ended
+	}
+	err := s.store.List(ctx, s.below, func(object storage.Object) {
+		s.MarkReady() // a long listing must not hold up the start
+		if !s.matches(object.Name) {
+			return
+		}
+		d := digestOf(object.Name, object.Version)
+		if matched = true; l.see(d) || open[d] || len(now.files)+len(waiting) > mostFiles {
+			return
+		}
+		if s.local && s.plan.Every > 0 {
+			since, seen := s.waiting[d]
+			if !seen {
+				since = now.began
+			}
+			if now.began.Sub(since) < time.Duration(s.plan.Every) {
+				waiting[d], now.unsure = since, true
+				return
+			}
+		}
+		now.files = append(now.files, object)
+	})
+	if err != nil {
+		return nil, err
+	}
+	l.listed(now.began)
+	slices.SortFunc(now.files, func(a, b storage.Object) int { return strings.Compare(a.Name, b.Name) })
+	s.waiting, s.unread = waiting, len(now.files)
+	if now.busy = now.busy || len(now.files) > 0; now.busy {
+		now.Found()
+	}
+	warning := ""
+	if !matched && s.plan.Every == 0 && len(l.finished) == 0 {
+		warning = "no file was found; check LOCATION and MATCH, whose * does not cross a slash"
+	}
+	s.config.Notices.Warn("location", warning)
+	return now, nil
+}
+
+// endRound follows the last record of a listing. If that has left files to the next one, only the listing before it is whole.
+func (s *source) endRound(now, before *found, missed bool) {
+	whole := now
+	if now.unsure {
+		whole = before
+	}
+	if whole != nil && !missed {
+		s.rounds = append(s.rounds, round{whole.Listing, s.ledger.next, !now.unsure && !now.busy})
+	}
+	now.files = nil
+	s.advance()
+}
+
+// advance tells the progress what is settled. Rows in no order of time count only with their whole listing.
+func (s *source) advance() {
+	l := s.ledger
+	if s.plan.InTimeOrder {
+		s.config.Progress.SettleTo(0, l.committed()-1)
+	}
+	for ; len(s.rounds) > 0 && l.committed() >= s.rounds[0].end; s.rounds = s.rounds[1:] {
+		s.config.Progress.SettleTo(0, s.rounds[0].end-1)
+		s.rounds[0].Read(s.rounds[0].quiet, len(l.open)+s.unread > 0)
+		s.recovered(delivering)
+	}
+}
+
+// describe shows how far the source has come.
+func (s *source) describe(finished bool) {
+	l := s.ledger
+	text := fmt.Sprintf("%d read, %d to read", len(l.finished), len(l.open)+s.unread+len(s.waiting))
+	if finished {
+		text = fmt.Sprintf("%d read, finished", len(l.finished))
+	}
+	s.config.Notices.Show("files", text)
+	s.held.Store(int64(cap(s.buffer) + digestBytes*(len(l.finished)+len(s.waiting)+s.unread)))
+}

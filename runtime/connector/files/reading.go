@@ -1,0 +1,140 @@
+package files
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"time"
+
+	"nervix/generated/failure"
+	"nervix/runtime/codec/file"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/lake/storage"
+)
+
+// readAll reads the rest of the open files, and those of a listing. missed tells of one that has changed before its first record.
+func (s *source) readAll(ctx context.Context, now *found) (missed bool, _ error) {
+	l := s.ledger
+	for _, f := range slices.Clone(l.open) {
+		if f.ended {
+			continue
+		}
+		if err := s.read(ctx, f); err != nil {
+			return false, err
+		}
+		if f.lost {
+			s.reportGap(f)
+		}
+	}
+	for _, object := range now.files {
+		if len(l.finished)+len(l.open) >= mostFiles {
+			return false, &failure.TooManyFiles{Limit: mostFiles}
+		}
+		f := l.begin(object)
+		s.unread--
+		if err := s.read(ctx, f); err != nil {
+			return false, err
+		}
+		if missed = missed || f.lost && f.sent == 0; f.lost && f.sent > 0 {
+			s.reportGap(f)
+		}
+	}
+	return missed, nil
+}
+
+func (s *source) reportGap(f *openFile) {
+	s.config.Notices.Gap(0, "file '"+f.Name+"' was changed or removed before it was read to its end; a new version is read from its beginning")
+}
+
+// read returns when the last record of a file is on its way.
+func (s *source) read(ctx context.Context, f *openFile) error {
+	if err := s.save(ctx); err != nil {
+		return err
+	}
+	reader := s.format.Open(f.Name, f.Size, &content{source: s, ctx: ctx, of: f.object()})
+	reader.Objects = s.config.Originals
+	for passed := int64(0); ; {
+		group, err := reader.Next()
+		damage, damaged := errors.AsType[*failure.DamagedFile](err)
+		switch {
+		case err == nil:
+			settled := min(f.sent-passed, int64(len(group.Lines)))
+			if passed += int64(len(group.Lines)); passed > f.sent {
+				err = s.deliver(ctx, f, group.From(int(settled)), nil)
+			}
+			if err == nil {
+				continue
+			}
+		case damaged:
+			err = s.deliver(ctx, f, file.Group{Records: [][]byte{nil}, Starts: []connector.Start{{}}, Lines: []int64{0}}, damage)
+		case errors.Is(err, storage.ErrChanged):
+			f.lost, err = true, nil
+			s.ledger.pass(f.First + f.sent)
+		case err == io.EOF:
+			err = nil
+		}
+		if err == nil {
+			s.ledger.end(f)
+		}
+		return err
+	}
+}
+
+// deliver admits the next records of a file, as the window of MODE lets it.
+func (s *source) deliver(ctx context.Context, f *openFile, group file.Group, damage error) error {
+	for len(group.Lines) > 0 {
+		if err := cmp.Or(s.land(false), context.Cause(ctx)); err != nil {
+			return err
+		}
+		if time.Since(s.saved) >= saveInterval {
+			if err := s.save(ctx); err != nil {
+				return err
+			}
+		}
+		room := s.flights.Room()
+		if room == 0 {
+			continue
+		}
+		count := min(max(room, s.most), len(group.Lines))
+		part := &connector.FilePart{Path: f.Name, Lines: group.Lines[:count], Unordered: !s.plan.InTimeOrder, Damage: damage}
+		payloads := connector.Payloads{File: part, Log: s.ledger.log, Offset: f.First + f.sent, Arrived: time.Now().UnixNano()}
+		if group.Record != nil {
+			payloads.Record = group.Record.NewSlice(0, int64(count))
+		} else {
+			payloads.Records, part.Starts = group.Records[:count], group.Starts[:count]
+		}
+		attempt, err := s.admission.Admit(ctx, payloads)
+		if held, is := errors.AsType[*connector.Held](err); is {
+			if err = s.drain(ctx); err == nil {
+				err = held.Wait(ctx)
+			}
+		} else if err == nil {
+			s.flights.Add(ctx, attempt)
+			f.sent, group = f.sent+int64(count), group.From(count)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// land takes outcomes as Flights.Land does, settles the records before the first failure, and returns that.
+func (s *source) land(all bool) (cause error) {
+	var done int64
+	s.flights.Land(all, func(err error) {
+		if cause = cmp.Or(cause, err); cause == nil {
+			done++
+		}
+	})
+	if done > 0 {
+		s.ledger.settle(done)
+		s.advance()
+	}
+	if done > 0 && cause == nil {
+		s.recovered(delivering)
+	}
+	return cause
+}
