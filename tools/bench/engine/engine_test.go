@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"testing"
 	"time"
 
@@ -21,8 +22,9 @@ func TestGraphsArePlanned(t *testing.T) {
 	t.Setenv("MQTT_URL", "mqtt://127.0.0.1:1883")
 	t.Setenv("POSTGRES_URL", "postgres://bench@127.0.0.1:5432/bench")
 	t.Setenv("RECEIVER_URL", "http://127.0.0.1:8080")
+	t.Setenv("FORMAT", "JSON")
 	t.Setenv("PER_BATCH", "1000")
-	for _, name := range []string{"TOPIC_IN", "TOPIC_OUT", "GROUP", "GUEST"} {
+	for _, name := range []string{"TOPIC_IN", "TOPIC_OUT", "GROUP", "GUEST", "FILE"} {
 		t.Setenv(name, "name")
 	}
 	graphs, err := filepath.Glob("../peers/graphs/*.nspl")
@@ -37,87 +39,58 @@ func TestGraphsArePlanned(t *testing.T) {
 
 const patience = 30 * time.Second
 
-// Records of a file come out of the graph of w1a, filtered and mapped.
-func TestFileToFile(t *testing.T) {
-	dir := t.TempDir()
-	o := options{graph: "../peers/graphs/filter.nspl", in: "file", source: filepath.Join(dir, "in"), sink: filepath.Join(dir, "out")}
-	var input, want bytes.Buffer
-	for i := range 5000 {
-		fmt.Fprintf(&input, `{"id":%d,"value":"ab%cd","tenant":"t1","amount":1.5,"ts":"2026-01-01T00:00:00Z"}`+"\n", i, 'w'+rune(i%2))
-		if i%2 == 1 {
-			fmt.Fprintf(&want, `{"id":%d,"value":"ABXD","tenant":"t1","amount":1.5,"ts":"2026-01-01T00:00:00+00:00"}`+"\n", i)
-		}
-	}
-	require.NoError(t, os.WriteFile(o.source, input.Bytes(), 0o600))
-	ctx, stop := context.WithCancel(t.Context())
-	ended := make(chan error, 1)
-	go func() { ended <- o.run(ctx) }()
-	var got []byte
-	require.Eventually(t, func() bool {
-		got, _ = os.ReadFile(o.sink)
-		return len(got) >= want.Len()
-	}, patience, 10*time.Millisecond)
-	stop()
-	require.NoError(t, <-ended)
-	require.Equal(t, want.String(), string(got))
+// pieces admits the same lines again and again, and counts the allocations of the process after the first tenth.
+type pieces struct {
+	lines     []byte
+	count     int
+	ready     chan struct{}
+	allocated float64 // for each piece
 }
 
-// What the engine allocates for a piece of a file, from its admission to the sink, are the values of its
-// columns and a dozen objects.
-func TestAllocationsPerPiece(t *testing.T) {
-	const pieces, lineSize = 200, 190
-	dir := t.TempDir()
-	o := options{graph: "../peers/graphs/filter.nspl", in: "file", source: filepath.Join(dir, "in"), sink: filepath.Join(dir, "out")}
-	var input bytes.Buffer
-	lines, kept := 0, int64(0)
-	for ; input.Len() < pieces*piece; lines++ {
-		start := input.Len()
-		fmt.Fprintf(&input, `{"id":%d,"value":"ab%cd`, lines, 'w'+rune(lines%2))
-		for input.Len() < start+lineSize-60 {
-			input.WriteByte('-')
+func (p *pieces) Ready() <-chan struct{} { return p.ready }
+
+func (p *pieces) Run(ctx context.Context, admission connector.Admission) error {
+	close(p.ready)
+	var before, after runtime.MemStats
+	for i := range p.count {
+		if i == p.count/10 {
+			runtime.ReadMemStats(&before)
 		}
-		input.WriteString(`","tenant":"t1","amount":1.5,"ts":"2026-01-01T00:00:00Z"}` + "\n")
-		if lines%2 == 1 {
-			kept += int64(input.Len()-start) + 5 // of the offset that is written for Z
+		if _, err := admission.Admit(ctx, connector.Payloads{Lines: p.lines, Arrived: time.Now().UnixNano()}); err != nil {
+			return err
 		}
 	}
-	require.NoError(t, os.WriteFile(o.source, input.Bytes(), 0o600))
+	runtime.ReadMemStats(&after)
+	p.allocated = float64(after.Mallocs-before.Mallocs) / float64(p.count-p.count/10)
+	<-ctx.Done()
+	return nil
+}
+
+// Records come out of the graph of w1b-lines filtered and mapped. What the engine allocates for 256 KiB of them, from their
+// admission to the sink, are the values of their columns and a dozen objects.
+func TestResultsAndAllocations(t *testing.T) {
+	var input, want bytes.Buffer
+	for i := 0; input.Len() < 256<<10; i++ {
+		fill := bytes.Repeat([]byte("-"), 100)
+		fmt.Fprintf(&input, `{"id":%d,"value":"ab%cd%s","tenant":"t1","amount":1.5,"ts":"2026-01-01T00:00:00Z"}`+"\n", i, 'w'+rune(i%2), fill)
+		if i%2 == 1 {
+			fmt.Fprintf(&want, `{"id":%d,"value":"ABXD%s","tenant":"t1","amount":1.5,"ts":"2026-01-01T00:00:00+00:00"}`+"\n", i, fill)
+		}
+	}
+	source := &pieces{lines: input.Bytes(), count: 200, ready: make(chan struct{})}
+	o := options{graph: "../peers/graphs/filter.nspl", sink: filepath.Join(t.TempDir(), "out")}
+	o.source = func(context.Context, connector.SourceConfig) (connector.Source, error) { return source, nil }
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error, 1)
 	go func() { ended <- o.run(ctx) }()
 	require.Eventually(t, func() bool { // seldom, because looking allocates, too
 		written, err := os.Stat(o.sink)
-		return err == nil && written.Size() == kept
+		return err == nil && written.Size() == int64(source.count*want.Len())
 	}, patience, time.Second)
 	stop()
 	require.NoError(t, <-ended)
-	objects, records := o.allocated.between()
-	perPiece := float64(objects) / float64(records) * float64(lines) / pieces
-	require.Less(t, perPiece, 18.0)
-}
-
-// admitted keeps what a source admits.
-type admitted struct {
-	lines []byte
-	calls int
-}
-
-func (a *admitted) Admit(_ context.Context, payloads connector.Payloads) (connector.Attempt, error) {
-	a.lines = append(a.lines, payloads.Lines...)
-	a.calls++
-	return nil, nil
-}
-
-func (a *admitted) Unready(error, time.Duration) {}
-
-func TestFileSourceCutsWholeLines(t *testing.T) {
-	text := bytes.Repeat([]byte("0123456789\n"), 3*piece/11)
-	text = append(text, "no newline"...)
-	var to admitted
-	source := &fileSource{allocated: &allocations{}}
-	require.NoError(t, source.admit(t.Context(), &to, bytes.NewReader(text), int64(len(text))))
-	require.Equal(t, text, to.lines)
-	require.Greater(t, to.calls, 2)
-	long := bytes.Repeat([]byte("x"), 2*piece)
-	require.Error(t, source.admit(t.Context(), &to, bytes.NewReader(long), int64(len(long))))
+	got, err := os.ReadFile(o.sink)
+	require.NoError(t, err)
+	require.True(t, bytes.Equal(bytes.Repeat(want.Bytes(), source.count), got))
+	require.Less(t, source.allocated, 18.0)
 }

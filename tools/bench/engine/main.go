@@ -31,7 +31,6 @@ import (
 	"nervix/runtime/connector/postgres"
 	"nervix/runtime/connector/web"
 	"nervix/runtime/execution"
-	"nervix/runtime/guest"
 	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
@@ -43,9 +42,9 @@ const (
 )
 
 type options struct {
-	graph, in, source, listen, sink, profile string
-	// allocated is counted while the graph runs.
-	allocated allocations
+	graph, listen, sink, profile string
+	// source takes the place of endpoints in a test.
+	source connector.SourceOpener
 }
 
 func main() {
@@ -54,9 +53,7 @@ func main() {
 	}
 	var o options
 	flag.StringVar(&o.graph, "graph", "", "file of NSPL text; ${NAME} stands for an environment variable")
-	flag.StringVar(&o.in, "in", "file", "where endpoints get records: file or http")
-	flag.StringVar(&o.source, "source", os.Getenv("IN"), "file that endpoints read")
-	flag.StringVar(&o.listen, "listen", os.Getenv("HTTP_ADDR"), "address of the HTTP listener")
+	flag.StringVar(&o.listen, "listen", os.Getenv("HTTP_ADDR"), "address of the HTTP listener; empty for none")
 	flag.StringVar(&o.sink, "sink", os.Getenv("OUT"), "file that NATS emitters write; empty connects them to NATS")
 	flag.StringVar(&o.profile, "profile", "", "file for a CPU profile")
 	flag.Parse()
@@ -92,9 +89,8 @@ func (o *options) run(ctx context.Context) error {
 	table := intake.NewTable(0)
 	host := execution.NewHost(execution.Config{
 		Node: "bench", Endpoints: endpoints{table}, Reporter: log{}, Metrics: families, DrainTimeout: drainTimeout,
-		Connectors: o.connectors(table), Content: guestFolder{}, Guests: guest.NewEngine(guest.Config{Cache: os.Getenv("GUEST")}),
+		Connectors: o.connectors(table),
 	})
-	defer o.allocated.print() // when nothing is admitted any more
 	defer host.Close(context.Background())
 	if _, err := host.Prepare(ctx, pause.Alone, desired, &revision.ExecutionDelta{Change: &revision.Install{}}); err != nil {
 		return err
@@ -102,7 +98,7 @@ func (o *options) run(ctx context.Context) error {
 	if err := host.Activate(ctx, desired.Domain); err != nil {
 		return err
 	}
-	if o.in != "http" {
+	if o.listen == "" {
 		<-ctx.Done()
 		return nil
 	}
@@ -117,10 +113,8 @@ func (o *options) connectors(table *intake.Table) connector.Registry {
 	systems := connector.Registry{intake.Name: intake.System(table), "NATS": nats.System(), "KAFKA": kafka.System(), "MQTT": mqtt.System()}
 	systems["HTTP"] = connector.System{OpenSink: web.OpenSink}
 	systems["POSTGRES"] = connector.System{OpenSink: postgres.Open, OpenAsker: postgres.OpenAsker}
-	if o.in == "file" {
-		systems[intake.Name] = connector.System{OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) {
-			return &fileSource{path: o.source, ready: make(chan struct{}), allocated: &o.allocated}, nil
-		}}
+	if o.source != nil {
+		systems[intake.Name] = connector.System{OpenSource: o.source}
 	}
 	if o.sink != "" {
 		systems["NATS"] = connector.System{
@@ -163,13 +157,6 @@ func plan(path string) (*revision.ExecutionRevision, error) {
 		return nil, err
 	}
 	return planner.Plan(schedule, 1, nil)
-}
-
-// guestFolder gives every resource the folder of the variable GUEST.
-type guestFolder struct{}
-
-func (guestFolder) Directory(string, revision.ResourceVersion) (string, error) {
-	return os.Getenv("GUEST"), nil
 }
 
 // endpoints publishes the endpoints of a domain with a single ingestor per endpoint.

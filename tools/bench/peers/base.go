@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -37,9 +38,14 @@ func (b *bench) against(commit string, chosen *regexp.Regexp) error {
 		coolDown(filepath.Join(b.bin, program))
 		coolDown(filepath.Join(tree.Programs, program))
 	}
+	help, err := exec.Command(filepath.Join(tree.Programs, "nervix-server"), "--help").Output()
+	if err != nil {
+		return err
+	}
+	readsFiles := strings.Contains(string(help), "--source-folders")
 	var all []*comparison
 	for i := range rows {
-		if r := &rows[i]; chosen.MatchString(r.name) && r.beside == "" { // no release runs a guest or a producer
+		if r := &rows[i]; chosen.MatchString(r.name) && r.beside == "" && (readsFiles || r.in != byFile) { // no release runs a guest or a producer
 			d := b.dataset(b.records(r), r.repeats)
 			base, today := b.nervix(r, "base", tree.Programs), b.nervix(r, "nervix", b.bin)
 			all = append(all, compare(r.name, b.pairs, func() result { return b.run(r, d, base) }, func() result { return b.run(r, d, today) }))

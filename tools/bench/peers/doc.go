@@ -18,8 +18,8 @@
 //   - Peer and product take turns within one row, so that the ratio compares neighbours in time. A
 //     figure is the median of all runs. The share of the machine that nobody in the benchmark used is
 //     printed, and a run that was disturbed more than -noise percent is made again once.
-//   - Counting starts with the process between files, and with the first record sent for HTTP and
-//     NATS. For Kafka and RabbitMQ it starts with the first result, because joining is no part of the
+//   - Counting starts with the process between files, or with the START of a server, and with the first record sent
+//     for HTTP and NATS. For Kafka and RabbitMQ it starts with the first result, because joining is no part of the
 //     rate. It ends with the last result.
 //   - Every result is counted; lost ones are in the table. A sample of the records is checked, and
 //     the sums of windows must add up to those of the input.
@@ -36,6 +36,9 @@
 // and run is measured again with one for each core.
 // Each is a whole process, and the first result of each is checked record by record. The command fails when a
 // result is wrong or run takes 150 MB (220 with Parquet). make bench installs the three from conda-forge if it finds micromamba.
+//
+// The rows whose names begin with read (reading.go) give the work of f1 to run and to a server with FROM FILES, from JSON lines,
+// CSV and Parquet. Both write JSON lines.
 //
 // # Nexmark
 //
@@ -71,16 +74,16 @@
 // nine pairs (-pairs) of the two builds, which take turns in going first. The figure is the median of the
 // pairs' ratios of CPU time, today over base. When the middle half of the ratios spreads more than 3 %
 // to either side, the row runs as many pairs again; all of them count, and the table says so. The
-// command fails when a median is above 1.03 or a result is lost.
+// rows that read a file are left out for a commit without FROM FILES. The command fails when a median is above 1.03 or a result is lost.
 //
 // # Peers
 //
 // Benthos core (MIT) is built from this module, with the fastest of a dozen configurations that were
 // tried for the rows from files and HTTP. Every figure of a peer is from the same run.
 //
-// Nervix runs as nervix-server, set up with nervix-cli, where the way in and out are its own (NATS,
-// Kafka). Between files, and from HTTP to a file, it runs in the program engine, because it has no
-// file connector: the graph, the host and the HTTP intake are the server's.
+// Nervix runs as nervix-server, set up with nervix-cli, and writes a folder of files where a peer appends to one.
+// Only from HTTP to a file does it run in the program engine, whose graph, host and HTTP intake are the server's: that row
+// appends to one file, which no sink of the server does.
 //
 // # The other systems
 //

@@ -6,15 +6,12 @@ import (
 	"path/filepath"
 )
 
-// guestFolder has the module of the rows with a guest, and its compiled form.
+// guestFolder has the module of the rows with a guest.
 func (b *bench) guestFolder() string { return filepath.Join(b.dir, "guest") }
 
-// buildGuest builds tools/bench/guest, and has the engine compile it: a server does that once, and not for each run.
-func (b *bench) buildGuest(r *row) {
+// buildGuest builds tools/bench/guest. A server compiles it before the measurement begins.
+func (b *bench) buildGuest() {
 	build := exec.Command("go", "build", "-C", "tools/bench", "-buildmode=c-shared", "-buildvcs=false", "-o", filepath.Join(b.guestFolder(), "guest.wasm"), "./guest")
 	build.Env, build.Stderr = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm"), os.Stderr
 	check(build.Run())
-	d := b.dataset(leastRecords, false)
-	defer d.close()
-	b.run(r, d, b.nervix(r, "nervix", b.bin))
 }

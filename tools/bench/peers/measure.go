@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"net"
@@ -9,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 	"time"
 )
 
@@ -58,7 +60,7 @@ func (b *bench) measure(r *row, withPeer bool) {
 		return
 	}
 	if r.guest {
-		b.buildGuest(r)
+		b.buildGuest()
 	}
 	d := b.dataset(b.records(r), r.repeats)
 	defer d.close()
@@ -96,16 +98,19 @@ type setting struct {
 	topicIn     string
 	topicOut    string
 	broker      *child
+	// begin lets a server read its file; nil for other products.
+	begin func()
 }
 
 func (b *bench) set(r *row, d *dataset) *setting {
 	id := fmt.Sprint(time.Now().UnixNano())
 	s := &setting{out: filepath.Join(b.dir, "out.ndjson"), topicIn: "in." + id, topicOut: "out." + id}
-	_ = os.Remove(s.out)
+	check(os.RemoveAll(s.out))
 	s.environment = []string{
 		"IN=" + d.path, "OUT=" + s.out, "HTTP_ADDR=" + intakeAddress, "NATS_URL=nats://" + natsAddress, "KAFKA_ADDR=" + kafkaAddress,
 		"TOPIC_IN=" + s.topicIn, "TOPIC_OUT=" + s.topicOut, "GROUP=group." + id,
 		"GUEST=" + b.guestFolder(), "POSTGRES_URL=" + postgresURL, "MQTT_URL=" + mqttURL, "RABBITMQ_URL=" + rabbitURL, "RECEIVER_URL=http://" + receiverAddress,
+		"FOLDER=" + b.dir, "FILE=" + strings.TrimSuffix(filepath.Base(d.path), "ndjson") + cmp.Or(r.format, "ndjson"), "FORMAT=" + cmp.Or(r.format, "JSON"),
 		fmt.Sprint("PER_BATCH=", r.perPost/2), // half of the records are kept
 	}
 	return s
@@ -173,7 +178,7 @@ func (b *bench) run(r *row, d *dataset, p *product) result {
 	end, peak := await(process, s.broker, out, want)
 	process.stop()
 	out.stop()
-	if r.in == byFile && process.err == nil {
+	if r.in == byFile && s.begin == nil && process.err == nil {
 		end.product = process.cpu() // exact
 	}
 	if got := out.count.Load(); r.each != nil && out.sum != 0 && got == want {
@@ -181,7 +186,7 @@ func (b *bench) run(r *row, d *dataset, p *product) result {
 			fatal("the sums of the windows are off by %f", off)
 		}
 	}
-	_ = os.Remove(s.out)
+	check(os.RemoveAll(s.out))
 	return summarise(r, d, p, from, end, want, want-out.count.Load(), peak)
 }
 
@@ -191,6 +196,11 @@ func feed(r *row, d *dataset, s *setting, out *sink, process *child, want int64,
 	share := float64(want) / float64(d.facts.records)
 	ahead := func(sent int) bool { return float64(sent)-float64(out.count.Load())/share < inFlight }
 	switch r.in {
+	case byFile:
+		if s.begin != nil {
+			from = usageNow(process, s.broker)
+			s.begin()
+		}
 	case byArrow:
 		send := exchange(d, r.perPost, out)
 		from = usageNow(process, s.broker)

@@ -33,13 +33,16 @@ func (b *bench) config(folder, name string) string {
 }
 
 // nervix runs a whole server for rows whose ways in and out are the server's own, and the program
-// engine for the others, and for all but Arrow when profiles are wanted. Its programs are in the folder bin.
+// engine from HTTP to a file, and for all but Arrow and files when profiles are wanted. Its programs are in the folder bin.
 func (b *bench) nervix(r *row, name, bin string) *product {
-	if r.out == byArrow || r.out != byFile && b.profiles == "" {
+	if r.out == byArrow || r.in == byFile || r.out != byFile && b.profiles == "" {
 		return &product{name, func(s *setting) *child { return b.server(r, s, bin) }}
 	}
 	return &product{name, func(s *setting) *child {
-		arguments := []string{"-graph", b.config("graphs", r.graph), "-in", strings.ToLower(string(r.in))}
+		arguments := []string{"-graph", b.config("graphs", r.graph)}
+		if r.in != byHTTP {
+			arguments = append(arguments, "-listen", "")
+		}
 		if r.out != byFile {
 			arguments = append(arguments, "-sink", "")
 		}
@@ -52,13 +55,17 @@ func (b *bench) nervix(r *row, name, bin string) *product {
 
 const sessionAddress = "127.0.0.1:14391"
 
-// server starts nervix-server with an empty store and sets the graph up with nervix-cli.
+// server starts nervix-server with an empty store and sets the graph up with nervix-cli. One that reads a file waits for s.begin.
 func (b *bench) server(r *row, s *setting, bin string) *child {
 	store := filepath.Join(b.dir, "store")
 	check(os.RemoveAll(store))
 	intake := ""
 	if r.in == byHTTP {
 		intake = intakeAddress
+	}
+	if r.in == byFile {
+		s.environment = append(s.environment, "NERVIX_SOURCE_FOLDERS="+b.dir, "NERVIX_SINK_FOLDERS="+b.dir)
+		s.begin = func() { b.client(bin, "--domain", "bench", "--command", "START") }
 	}
 	process := b.start("nervix", s.environment, filepath.Join(bin, "nervix-server"),
 		"--db-path", store, "--grpc-listen", sessionAddress, "--http-listen", intake, "--https-listen", "", "--observability-listen", "")
@@ -68,12 +75,16 @@ func (b *bench) server(r *row, s *setting, bin string) *child {
 	script := filepath.Join(b.dir, "graph.nspl")
 	expanded := os.Expand(string(text), func(name string) string { return value(s.environment, name) })
 	check(os.WriteFile(script, []byte(expanded), 0o644))
-	client := b.start("client", nil, filepath.Join(bin, "nervix-cli"), "--address", sessionAddress, "--file", script)
+	b.client(bin, "--file", script)
+	return process
+}
+
+func (b *bench) client(bin string, arguments ...string) {
+	client := b.start("client", nil, filepath.Join(bin, "nervix-cli"), append([]string{"--address", sessionAddress}, arguments...)...)
 	<-client.exited
 	if client.err != nil {
 		fatal("the graph was not set up: see %s", client.log)
 	}
-	return process
 }
 
 // value finds a variable in a list of NAME=VALUE.

@@ -13,6 +13,8 @@ type row struct {
 	// each judges one line of results; nil counts lines and checks a sample as filtered records.
 	each  func(*sink, []byte)
 	graph string
+	// format is that of a file that has no JSON lines.
+	format string
 	// peer is the Benthos configuration, or empty.
 	peer   string
 	target float64 // times less CPU than the peer
@@ -33,7 +35,7 @@ const (
 var rows = []row{
 	{
 		name: "w1a", work: "parse JSON, `contains` filter, `upper`, write JSON", in: byFile, out: byFile,
-		records: 5_000_000, expect: kept, graph: "filter.nspl", peer: "w1a.yaml", target: 10,
+		records: 5_000_000, expect: kept, graph: "files.nspl", peer: "w1a.yaml", target: 10,
 	},
 	{
 		name: "w1b-lines", work: "the same, 100 lines a POST", in: byHTTP, out: byFile, perPost: 100,

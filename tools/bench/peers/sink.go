@@ -6,8 +6,8 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"io/fs"
 	"os"
+	"path/filepath"
 	"sync/atomic"
 	"time"
 
@@ -32,8 +32,8 @@ type sink struct {
 	totals map[string]total
 }
 
-// follow counts the lines of a file while it is written. each judges a line; nil counts lines and
-// checks a sample.
+// follow counts the lines of a file while it is written, or those of the files that appear in a folder. each judges a
+// line; nil counts lines and checks a sample.
 func follow(path string, each func(*sink, []byte)) *sink {
 	s := &sink{}
 	quit, done := make(chan struct{}), make(chan struct{})
@@ -44,11 +44,11 @@ func follow(path string, each func(*sink, []byte)) *sink {
 		buffer, held := make([]byte, 1<<20), 0
 		for {
 			n := 0
-			if file == nil {
-				var err error
-				if file, err = os.Open(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
-					fatal("%v", err)
-				}
+			if info, err := os.Stat(path); err == nil && info.IsDir() {
+				s.takeFiles(path, each)
+			} else if err == nil && file == nil {
+				file, err = os.Open(path)
+				check(err)
 			}
 			if file != nil {
 				var err error
@@ -68,6 +68,18 @@ func follow(path string, each func(*sink, []byte)) *sink {
 		}
 	}()
 	return s
+}
+
+// takeFiles counts and removes the files of a folder.
+func (s *sink) takeFiles(folder string, each func(*sink, []byte)) {
+	names, err := filepath.Glob(filepath.Join(folder, "*.jsonl"))
+	check(err)
+	for _, name := range names {
+		lines, err := os.ReadFile(name)
+		check(err)
+		s.take(lines, each)
+		check(os.Remove(name))
+	}
 }
 
 // take counts the complete lines of a chunk and returns the rest.
