@@ -148,11 +148,15 @@ func TestEveryRunningConnectorJudgesItsClientBeforehand(t *testing.T) {
 
 func TestSettingsThatCannotWorkOrHaveNoEffect(t *testing.T) {
 	kafka, poll := sinks["KAFKA"], sources["HTTP"]
-	unconfirmed := kafka
+	unconfirmed, once, misnamed := kafka, kafka, kafka
+	once.step, misnamed.step = emitter("KAFKA c TOPIC t EXACTLY ONCE USING TOPIC p"), emitter("KAFKA c TOPIC t EXACTLY ONCE USING TOPIC 'a b'")
 	unconfirmed.step = emitter("KAFKA c TOPIC t MODE NO_ACK" + retry)
 	for script, want := range map[string]string{
 		kafka.with("acks", "0"):                                                     "setting 'acks' of client 'c' is 0, so no broker confirms",
 		kafka.with("request.required.acks", "0"):                                    "setting 'acks' of client 'c' is 0",
+		once.with():                                                                 "",
+		once.with("acks", "1"):                                                      "EXACTLY ONCE USING TOPIC needs a client with acks=all",
+		misnamed.with():                                                             "EXACTLY ONCE USING TOPIC ",
 		unconfirmed.with("acks", "0"):                                               "",
 		kafka.with("Compression.Codec", "lz4"):                                      "",
 		kafka.with("sasl.username", "u"):                                            "it needs 'security.protocol' to be sasl_plaintext or sasl_ssl",

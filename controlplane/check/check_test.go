@@ -64,6 +64,33 @@ func TestWarningsOfAModeThatDoesNotSuitItsEmitter(t *testing.T) {
 	}
 }
 
+func TestWarningsOfRowsWithoutPositions(t *testing.T) {
+	const (
+		topic, post = "KAFKA log TOPIC t OFFSET BY DOMAIN", "ENDPOINT '/r'"
+		pass, sift  = "JUNCTION j FROM r", "DEDUPLICATOR j FROM r DEDUPLICATE ON n MAX TIME 1h"
+		plain       = "EMITTER e FROM j TO KAFKA log TOPIC u ENCODE JSON"
+		keyed, once = plain + " INVOKE write_key(upper(row_id()))", "EMITTER e FROM j TO KAFKA log TOPIC u EXACTLY ONCE USING TOPIC p ENCODE JSON"
+	)
+	for _, c := range [][4]string{
+		{post, pass, keyed, "unpositioned_rows: row_id() cannot tell when a row comes again, because ingestor 'r' reads a source without positions (put a deduplicator"},
+		{post, pass, once, "EXACTLY ONCE cannot tell"},
+		{topic + " MODE NO_ACK ON QUIESCE SUSPEND", sift, once, "ingestor 'r' reads without acknowledgement"},
+		{topic, "DETACHED " + sift, keyed, "deduplicator 'j' is DETACHED"},
+		{topic, pass, "DETACHED " + once, "emitter 'e' is DETACHED"},
+		{topic + " MODE ACK SEQUENTIAL ON QUIESCE SUSPEND", pass, once, "each transaction of emitter 'e'"},
+		{post, pass, plain, "valid"},
+		{post, sift, once, "valid"},
+		{topic, pass, keyed, "valid"},
+		{"FILES ON FOLDER disk LOCATION 'in'", pass, once, "valid"},
+	} {
+		text := "CREATE CLIENT log TYPE KAFKA CONFIG {'bootstrap.servers' = 'h:1'}; CREATE CLIENT disk TYPE FOLDER CONFIG {'path' = '/lake'};" +
+			"CREATE INGESTOR r FROM " + c[0] + " DECODE JSON (n I64) INTO r; CREATE " + c[1] + " INTO j; CREATE " + c[2] + ";"
+		checker := check.New(check.Options{})
+		require.Equal(t, "valid\n", describe(text, checker.Script(text, unwatched)), c)
+		require.Contains(t, describe(text, checker.Warnings()), c[3], c)
+	}
+}
+
 func TestWarningsOfStepsThatTakeVersionsForRows(t *testing.T) {
 	const table = "CREATE EMITTER e FROM totals TO POSTGRES db INSERT TO TABLE t "
 	const window = "CREATE WINDOW PROCESSOR again FROM %s WIDTH 1h ALIGNED INTO again SET n = %s"

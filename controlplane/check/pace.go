@@ -40,7 +40,7 @@ func PaceWarnings(graph *registry.Graph, m *model.Ingestor) (warnings []error) {
 		switch {
 		case commit != nil && most < ack.ElasticWindow:
 			narrow.Unit = "commit"
-		case commit == nil && most < fewRows && connector.UseSink(emitter.Sink).Columns != nil && !inBatches(m.Source):
+		case commit == nil && most < fewRows && (connector.UseSink(emitter.Sink).Columns != nil || writesOnce(emitter.Sink)) && !inBatches(m.Source):
 			narrow.Unit = "transaction"
 		}
 		if narrow.Unit != "" {

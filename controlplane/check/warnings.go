@@ -68,6 +68,9 @@ func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 	if stored, _ := graph.Find(m.ModelKey()); stored != nil && m.ModelKey().Kind == model.KindIngestor {
 		all = append(all, PaceWarnings(graph, stored.(*model.Ingestor))...) // it may have kept a mode that the statement leaves out
 	}
+	if emitter, is := m.(*model.Emitter); is {
+		all = append(all, positionWarnings(graph, emitter)...)
+	}
 	if function, is := m.(*model.UDF); is && function.Body == nil {
 		all = append(all, script.Warnings(function)...)
 	}

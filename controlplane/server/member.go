@@ -79,7 +79,7 @@ func (s *Server) openMember() error {
 	m := &member{Server: s, hub: hub}
 	s.topology, c.consensus.Self.Address, c.sessions.Nodes, c.sessions.Pipe = m, endpoint, m.clientEndpoints, m.openPipe
 	m.thaw = newThaw(m, s.log)
-	c.host.Ownership, c.host.Stale = m.ownershipOf, m.thaw.hold
+	c.host.Stale = m.thaw.hold
 	c.member.Addresses = cluster.Addresses{
 		Session: advertised(c.advertise.sessions, c.listen.sessions, l.session, endpoint),
 		Console: s.sharedConsole(),

@@ -31,6 +31,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/model"
 	"nervix/generated/record"
+	"nervix/generated/revision"
 	"nervix/generated/setting"
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
@@ -122,6 +123,8 @@ type topology interface {
 	peers() (*execution.Peers, error)
 	// replicas returns what keeps the saved state, once the peers exist.
 	replicas() (*replica.Node, error)
+	// ownershipOf returns the claim of this node to an ingestor or emitter; nil for none.
+	ownershipOf(domain string, step revision.Identity) connector.Ownership
 	// cluster returns the nodes that commands act on, once the agent exists.
 	cluster() command.Cluster
 	// connect gives the frontend its peers, and lets the assembled node answer them.
@@ -280,7 +283,7 @@ func (s *Server) assemble(password string) (err error) {
 	c.host.Endpoints = intake.Endpoints{Table: table, Certificates: s.certificates, Senders: c.intake.Senders, Content: content, Logger: s.log}
 	handles := application.NewTable()
 	c.host.Connectors, c.host.Handles, c.host.Store, c.host.Content = s.program.Connectors(table, handles), handles, s.nodes, content
-	c.host.HostIdentity = s.program.HostIdentity
+	c.host.HostIdentity, c.host.Ownership = s.program.HostIdentity, s.topology.ownershipOf
 	c.host.Reporter, c.host.Gather, c.host.Metrics, c.host.Budget = notices, true, s.metrics, s.budget
 	c.host.Guests = guest.NewEngine(guest.Config{
 		Cache: filepath.Join(s.settings.DBPath, "guests"), Memory: cmp.Or(c.guestMemory, s.budget.Limit()/4), Budget: s.budget,

@@ -19,6 +19,7 @@ const (
 CREATE INGESTOR shops FROM POSTGRES db PUBLICATION p SLOT s DECODE JSON (id I64) INTO shops;
 CREATE INGESTOR orders FROM KAFKA log TOPIC t OFFSET BY DOMAIN DECODE USING shops INTO orders;
 CREATE INGESTOR grouped FROM KAFKA log TOPIC t OFFSET BY CONSUMER GROUP g DECODE USING shops TO orders INHERIT ALL;
+CREATE CLIENT disk TYPE FOLDER CONFIG {'path' = '/lake'}; CREATE INGESTOR past FROM FILES ON FOLDER disk LOCATION 'a' DECODE USING shops INTO past;
 CREATE INGESTOR posted FROM ENDPOINT '/p' DECODE USING shops TO orders INHERIT ALL;
 CREATE WINDOW PROCESSOR seen FROM shops WIDTH ALL EMIT EACH 1s INTO seen SET n = count(*);
 CREATE WINDOW PROCESSOR present FROM shops WIDTH ALL LATEST BY id EMIT EACH 1s INTO present SET n = count(*);`
@@ -69,10 +70,11 @@ func TestARewindIsOneChangeWithTheModelsBeforeIt(t *testing.T) {
 
 func TestRewindsThatAreRefused(t *testing.T) {
 	for text, want := range map[string]string{
-		"REWIND INGESTOR grouped;":                         "its offsets belong to the consumer group 'g'",
-		"REWIND INGESTOR posted;":                          "FROM ENDPOINT cannot read its records again",
-		"REWIND INGESTOR shops TO '2026-01-01T00:00:00Z';": "PostgreSQL keeps no earlier rows",
-		"DROP INGESTOR orders; REWIND INGESTOR orders;":    "unknown ingestor 'orders'",
+		"REWIND INGESTOR grouped;":                                              "its offsets belong to the consumer group 'g'",
+		"REWIND INGESTOR posted;":                                               "FROM ENDPOINT cannot read its records again",
+		"REWIND INGESTOR shops TO '2026-01-01T00:00:00Z';":                      "PostgreSQL keeps no earlier rows",
+		"REWIND INGESTOR past; REWIND INGESTOR past TO '2026-01-01T00:00:00Z';": "files have no order of time",
+		"DROP INGESTOR orders; REWIND INGESTOR orders;":                         "unknown ingestor 'orders'",
 	} {
 		_, err := planCapturing(t, text)
 		require.ErrorContains(t, err, want)
@@ -81,6 +83,10 @@ func TestRewindsThatAreRefused(t *testing.T) {
 		"CREATE INGESTOR i FROM KAFKA log TOPIC t OFFSET BY DOMAIN DECODE JSON (id I64) INTO i; REWIND INGESTOR i;",
 		"CREATE INGESTOR i FROM KAFKA log TOPIC t OFFSET BY DOMAIN DECODE JSON (id I64) TIMESTAMP AT metadata.timestamp INTO i;",
 		"CREATE INGESTOR i FROM POSTGRES db PUBLICATION p SLOT s DECODE JSON (id I64) INTO i;",
+		"CREATE CLIENT disk TYPE FOLDER CONFIG {'path' = '/a'}; CREATE INGESTOR i FROM FILES ON FOLDER disk LOCATION 'a' DECODE JSON (id I64) INTO i;",
+		"CREATE SCHEMA s (id I64); CREATE CODEC c FROM PARQUET TO SCHEMA s;",
+		"CREATE RELAY r (id I64); CREATE EMITTER e FROM r TO KAFKA log TOPIC t EXACTLY ONCE USING TOPIC p ENCODE JSON;",
+		"CREATE RELAY r (id I64); CREATE EMITTER e FROM r TO KAFKA log TOPIC t ENCODE JSON INVOKE write_key(row_id());",
 		"CREATE RELAY r (id I64); CREATE JOIN j FROM r WITH POSTGRES db TABLE t KEY {'id' = id} DECODE JSON (n I64) ON MISSING DROP INTO joined;",
 	} {
 		clients, _, _ := strings.Cut(capturing, "\n")

@@ -171,9 +171,9 @@ type SourceConfig struct {
 	Rewind Rewind
 }
 
-// Ownership is the claim of a node to an ingestor. After a failover two nodes may run it for a while.
+// Ownership is the claim of a node to an ingestor or emitter. After a failover two nodes may run it for a while.
 type Ownership interface {
-	// ID is the same on every node, and differs from that of any other ingestor, domain or cluster.
+	// ID is the same on every node, and differs from that of any other step, domain or cluster.
 	ID() string
 	// Confirmed reports whether a majority of the cluster has this node as the owner now.
 	Confirmed(ctx context.Context) bool
@@ -208,6 +208,8 @@ type Message struct {
 	Identity Identity
 	// Part stands in for the payload of a sink with COMMIT EACH.
 	Part *Part
+	// Position is that of the row, for a sink with EXACTLY ONCE.
+	Position *ack.Position
 }
 
 // Attributes are what an emitted record has beside its payload and headers.
@@ -275,6 +277,19 @@ type SinkConfig struct {
 	Columns []revision.Field
 	// Catalog is the second client of an Iceberg sink, made by Instantiate.
 	Catalog *revision.Client
+	// Written and Ownership are for a sink with EXACTLY ONCE. Ownership is nil outside a server.
+	Written   Positions
+	Ownership Ownership
+}
+
+// Positions remembers which rows a sink has written. The sink stores them together with the records.
+type Positions interface {
+	// AddAll remembers positions, and appends the indexes of those that are new. A row without one is always new.
+	AddAll(positions []ack.Position, fresh []int32) []int32
+	// AppendChanges appends what has changed since the last call, or all. It appends nothing if there is nothing.
+	AppendChanges(to []byte, whole bool) []byte
+	// Load replaces all positions by a whole form and the changes behind it. It reports whether they are readable.
+	Load(saved []byte) bool
 }
 
 // RecordError marks a failure of one record that no retry can cure.

@@ -84,8 +84,8 @@ type Config struct {
 	// Peers lead to the other nodes. Default: there are none, and the host runs every step of its domains,
 	// whatever its placement.
 	Peers *Peers
-	// Ownership returns the claim of this node to an ingestor. Default: no other node could have one.
-	Ownership func(domain, ingestor string) connector.Ownership
+	// Ownership returns the claim of this node to an ingestor or emitter. Default: no other node could have one.
+	Ownership func(domain string, step revision.Identity) connector.Ownership
 	// Rewind returns what a restore asks of the consumer group of an ingestor; nil for nothing. Default: no restore does.
 	Rewind func(domain, ingestor string) connector.Rewind
 	// Stale returns what keeps the records of a domain waiting while others may run it without this node; nil for nothing.

@@ -7,6 +7,7 @@ import (
 
 	"nervix/generated/message"
 	"nervix/generated/operation"
+	"nervix/generated/revision"
 	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
 	"nervix/runtime/node"
@@ -38,7 +39,7 @@ func (s *Snapshot) followSources(present remoteWatermarks, read func()) remoteWa
 	}
 	for _, f := range s.layout.flows {
 		found, runs := s.byID[f.identity]
-		if runs && s.layout.needs[f.identity] != 0 {
+		if runs && s.layout.needs[f.identity] != 0 && f.identity.Kind != revision.NodeKindEmitter {
 			found.task.Follow(follow(f, f.left), follow(f, f.right))
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"nervix/runtime/node/window"
 )
 
-// Needs is what a kind of processor asks of the nodes upstream.
+// Needs is what a step asks of the nodes upstream.
 type Needs uint32
 
 const (
@@ -19,11 +19,25 @@ const (
 
 // NeedsOf returns the needs of a node, also of one that runs on another cluster node.
 func NeedsOf(plan revision.Plan) Needs {
-	if processor, is := plan.(*revision.Processor); is {
-		return revision.VisitProcessorOperation[Needs](processor.Operation, needsOf{})
+	switch plan := plan.(type) {
+	case *revision.Processor:
+		return revision.VisitProcessorOperation[Needs](plan.Operation, needsOf{})
+	case *revision.Emitter:
+		if plan.Identifies || WritesOnce(plan.Sink) {
+			return needsPositions
+		}
 	}
 	return 0
 }
+
+// WritesOnce reports whether a sink has EXACTLY ONCE.
+func WritesOnce(sink revision.Sink) bool {
+	kafka, is := sink.(*revision.KafkaSink)
+	return is && kafka.Positions != ""
+}
+
+// Need tells the task of an operation what it asks of the steps upstream.
+func (b *Builder) Need(needs Needs) { b.task.needs = needs }
 
 type needsOf struct{}
 

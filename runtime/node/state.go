@@ -122,6 +122,7 @@ type Restoring struct {
 	// part is the partition that is restored, and savedAmong the count under which the chain was written.
 	part       partition.Part
 	savedAmong int
+	archived   bool
 	// convert gives tables that were saved under another name their present columns; nil for the same name.
 	convert func(table string, saved nodestate.Table) nodestate.Table
 }
@@ -209,9 +210,12 @@ func (r *Restoring) Add(from nodestate.Section) error {
 	return nil
 }
 
+// FromArchive tells that the state comes from a backup, after which its step has numbered other results.
+func (r *Restoring) FromArchive() { r.archived = true }
+
 // State returns what was restored. wentBack tells that it may lack a confirmed write.
 func (r *Restoring) State(wentBack bool) *State {
-	r.results.Finish(wentBack, r.savedAmong != r.part.Count)
+	r.results.Finish(wentBack, r.archived || r.savedAmong != r.part.Count)
 	if r.part.Count > 1 {
 		divideResults(r.writeAhead.outbox, r.part, r.branch)
 	}

@@ -48,7 +48,7 @@ func (deal Deal) divide(of heldCopy, mixed bool, read func(uint64) (*nodestate.P
 	dealer := deal(of.source, parts, mixed)
 	var write nodestate.Piece
 	err := pieces(of.at, read, func(piece *nodestate.Piece) error {
-		write.Fingerprint, write.Rewound = piece.Fingerprint, piece.Rewound
+		write.Fingerprint, write.Rewound, write.Restored = piece.Fingerprint, piece.Rewound, piece.Restored
 		for _, section := range piece.Sections {
 			if err := dealer.Add(section.Bytes); err != nil {
 				return err

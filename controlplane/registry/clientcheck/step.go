@@ -44,6 +44,9 @@ func (c Checker) step(m model.Model) (s step, is bool) {
 			path: "source.", externals: use.Externals, instances: use.Instances, confirms: sequential || parallel,
 		}
 		s.kafka, _ = m.Source.(*model.KafkaSource)
+		if files, is := m.Source.(*model.FileSource); is {
+			s.externals = []catalogue.External{{Path: "location", Clause: "LOCATION", Name: files.Location}}
+		}
 	case *model.Emitter:
 		use := catalogue.UseSink(m.Sink)
 		_, unconfirmed := use.Mode.(*model.SinkNoAck)

@@ -31,4 +31,17 @@ func SourceRules() connector.Rules {
 }
 
 // SinkRules are those of emitters.
-func SinkRules() connector.Rules { return connector.Rules{Topic: connector.KafkaTopicFault} }
+func SinkRules() connector.Rules {
+	return connector.Rules{Topic: connector.KafkaTopicFault, Name: unfitPositions}
+}
+
+// unfitPositions judges the only other name of a sink, which is that of EXACTLY ONCE.
+func unfitPositions(outline *revision.Client, clause, name string) string {
+	if clause == "TOPIC" {
+		return ""
+	}
+	if values := valuesOf(connector.SettingsOf(outline)); values["acks"] == "1" || truth(values["enable.idempotence"]) == "false" {
+		return "needs a client with acks=all and enable.idempotence=true, which are the defaults"
+	}
+	return connector.KafkaTopicFault(name)
+}

@@ -8,6 +8,7 @@
 // there is no group: the source divides the partitions of each topic over consumers itself, follows them,
 // and saves through connector.OffsetStore what a group would commit. A sink produces with a bounded
 // window of unconfirmed records, in rounds that keep the order of each key. Only a broker creates topics.
+// With EXACTLY ONCE each round is a transaction, which also stores the positions of its rows: once.go and journal.go.
 //
 // Client settings are librdkafka property names; settings.go and security.go map them.
 package kafka

@@ -12,6 +12,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"nervix/generated/failure"
+	"nervix/runtime/ack"
 	"nervix/runtime/connector"
 )
 
@@ -19,6 +20,8 @@ import (
 type outgoing struct {
 	kgo.Record
 	outcome error
+	// position is nil without EXACTLY ONCE.
+	position *ack.Position
 }
 
 // producer writes records in rounds. A round is queued as a whole and settled before the next begins, so a record
@@ -37,6 +40,8 @@ type producer struct {
 	strays  *connector.Strays
 	// restricted tells that a topic was forbidden. Only a broker that has rights is believed about them.
 	restricted bool
+	// once makes a transaction of each round; nil without EXACTLY ONCE.
+	once *transactions
 
 	client   *kgo.Client // nil after a round was given up
 	released func()      // tells that nobody holds anything for the client any more
@@ -74,6 +79,9 @@ func (p *producer) open() error {
 	}
 	p.limits.records, _ = client.OptValue(kgo.MaxBufferedRecords).(int64)
 	p.limits.bytes, _ = client.OptValue(kgo.MaxBufferedBytes).(int64)
+	if p.once != nil {
+		p.limits.records, p.limits.bytes = mostQueued, queueBytes
+	}
 	batch, _ := client.OptValue(kgo.ProducerBatchMaxBytes).(int32)
 	p.limits.batch = int64(batch)
 	p.client, p.released, p.informed = client, p.config.Holding.Watch(client.BufferedProduceBytes), map[string]bool{}
@@ -133,7 +141,11 @@ func (p *producer) deliverAll(ctx context.Context, records []*outgoing, refused 
 			continue
 		}
 		count := p.next(records)
-		p.send(ctx, records[:count])
+		if p.once != nil {
+			p.once.send(ctx, records[:count])
+		} else {
+			p.send(ctx, records[:count])
+		}
 		round := p.sift(records[:count], refused)
 		again, broken := p.judge(round)
 		records = records[count-len(again):]
@@ -255,9 +267,12 @@ func (p *producer) flush(ctx context.Context) error {
 // refuses whole batches, so a refusal is final only when it met a single record. Otherwise the rounds get smaller.
 func (p *producer) judge(round []*outgoing) (again []*outgoing, broken error) {
 	var refused []*outgoing
+	aborted := false
 	for _, record := range round {
 		switch {
 		case record.outcome == nil:
+		case errors.Is(record.outcome, errAborted):
+			aborted = true
 		case tooLarge(record.outcome) || invalid(record.outcome):
 			refused = append(refused, record)
 		default:
@@ -270,7 +285,7 @@ func (p *producer) judge(round []*outgoing) (again []*outgoing, broken error) {
 	switch {
 	case len(refused) > 1:
 		p.size = len(round) / 2
-	case broken == nil:
+	case broken == nil && !aborted:
 		p.size = min(p.size+p.size/4+1, p.window)
 		return nil, nil
 	}

@@ -86,7 +86,9 @@ func TestTheRestOfARoundDoesNotOvertakeARefusedBatch(t *testing.T) {
 }
 
 func TestARecordThatOvertookItsKeyIsSentAgain(t *testing.T) {
-	record := func(key string, outcome error) *outgoing { return &outgoing{kgo.Record{Key: []byte(key)}, outcome} }
+	record := func(key string, outcome error) *outgoing {
+		return &outgoing{Record: kgo.Record{Key: []byte(key)}, outcome: outcome}
+	}
 	round := []*outgoing{record("a", nil), record("a", kerr.NotEnoughReplicas), record("b", nil), record("a", nil)}
 	require.Equal(t, []*outgoing{round[1], round[3]}, unsettled(round))
 }

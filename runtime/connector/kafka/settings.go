@@ -26,6 +26,7 @@ const (
 	both use = iota
 	consuming
 	producing
+	transacting // is producing for EXACTLY ONCE
 )
 
 // property maps one librdkafka property to client options.
@@ -257,6 +258,10 @@ func clientOptions(client *revision.Client, host connector.HostIdentity, use use
 	if err != nil {
 		return nil, err
 	}
+	transacts := use == transacting
+	if transacts {
+		use = producing
+	}
 	for name, property := range properties {
 		value, given := values[name]
 		if !given || property.use != both && property.use != use {
@@ -269,7 +274,7 @@ func clientOptions(client *revision.Client, host connector.HostIdentity, use use
 		options = append(options, mapped...)
 	}
 	if use == producing {
-		confirmation, err := confirmation(settings, values)
+		confirmation, err := confirmation(settings, values, transacts)
 		return append(options, confirmation...), err
 	}
 	return options, nil
@@ -306,7 +311,7 @@ func connection(settings connector.Settings, host connector.HostIdentity, values
 
 // confirmation maps acks and idempotence, which depend on each other. Idempotent writing is on
 // unless it is turned off or acks allows no such thing.
-func confirmation(settings connector.Settings, values map[string]string) ([]kgo.Opt, error) {
+func confirmation(settings connector.Settings, values map[string]string, transacts bool) ([]kgo.Opt, error) {
 	var options []kgo.Opt
 	all := true
 	switch strings.ToLower(values["acks"]) {
@@ -323,6 +328,11 @@ func confirmation(settings connector.Settings, values map[string]string) ([]kgo.
 		return nil, settings.Invalid("enable.idempotence", "must be true or false")
 	case idempotence == "true" && !all:
 		return nil, settings.Invalid("enable.idempotence", "needs acks=all")
+	case transacts && !all:
+		return nil, settings.Invalid("acks", "must be all for EXACTLY ONCE")
+	case transacts && idempotence == "false":
+		return nil, settings.Invalid("enable.idempotence", "must be true for EXACTLY ONCE")
+	case transacts:
 	case idempotence == "false" || !all:
 		options = append(options, kgo.DisableIdempotentWrite())
 	default:

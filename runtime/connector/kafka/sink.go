@@ -28,17 +28,21 @@ type sink struct {
 	producer *producer
 }
 
-func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
+func openSink(config connector.SinkConfig, further []kgo.Opt) (connector.Sink, error) {
 	plan, ok := config.Sink.(*revision.KafkaSink)
 	if !ok {
 		return nil, &failure.Internal{Detail: "a Kafka sink has another plan"}
 	}
-	options, err := clientOptions(config.Client, config.Host, producing)
+	use := producing
+	if plan.Positions != "" {
+		use = transacting
+	}
+	options, err := clientOptions(config.Client, config.Host, use)
 	if err != nil {
 		return nil, err
 	}
 	linger, timeout := waitsOf(config.Client)
-	p := &producer{config: config, topic: plan.Topic, options: options}
+	p := &producer{config: config, topic: plan.Topic, options: append(options, further...)}
 	if config.Delivery.Mode == revision.AckModeNoAck {
 		p.window, p.size, p.timeout = math.MaxInt32, math.MaxInt32, cmp.Or(timeout, produceTimeout)
 		p.strays = connector.NewStrays(p.topic, p.timeout)
@@ -47,11 +51,22 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	window := connector.NewWindow(config.Delivery, produceTimeout)
 	p.window, p.size, p.timeout = window.Size, window.Size, min(window.Timeout, cmp.Or(timeout, forever))
 	p.strays = connector.NewStrays(p.topic, p.timeout)
+	if use == transacting {
+		if err := p.transact(plan.Positions, further); err != nil {
+			return nil, err
+		}
+	}
 	return &sink{producer: p}, p.open()
 }
 
 // Connect implements connector.ConnectingSink.
-func (s *sink) Connect(ctx context.Context) error { return s.producer.look(ctx) }
+func (s *sink) Connect(ctx context.Context) error {
+	err := s.producer.look(ctx)
+	if s.producer.once != nil && err == nil {
+		return s.producer.once.join(ctx) // consumers wait until the open transaction of a predecessor has ended
+	}
+	return err
+}
 
 // Publish produces the messages.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
@@ -92,6 +107,7 @@ func (p *producer) toRecords(messages []connector.Message) []outgoing {
 	for i, message := range messages {
 		record, attributes := &records[i], message.Attributes
 		record.Topic, record.Value, record.Timestamp = p.topic, keep(&arena, message.Payload), now
+		record.position = message.Position
 		for _, header := range message.Headers {
 			record.Headers = append(record.Headers, kgo.RecordHeader{Key: header.Name, Value: []byte(header.Value)})
 		}

@@ -24,7 +24,7 @@ const probeTimeout = 5 * time.Second
 // probeAge bounds how old an answer about a topic may be.
 const probeAge = 100 * time.Millisecond
 
-// System offers sources and sinks for Kafka. The clients of sources also get the given options, such as a dialer.
+// System offers sources and sinks for Kafka. Their clients also get the given options, such as a dialer.
 func System(options ...kgo.Opt) connector.System {
 	return connector.System{
 		OpenSource: func(ctx context.Context, config connector.SourceConfig) (connector.Source, error) {
@@ -34,7 +34,9 @@ func System(options ...kgo.Opt) connector.System {
 			}
 			return opened, err
 		},
-		OpenSink: openSink,
+		OpenSink: func(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
+			return openSink(config, options)
+		},
 	}
 }
 

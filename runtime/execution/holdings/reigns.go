@@ -47,13 +47,16 @@ func (h *Holdings) Awaits(step revision.Identity) bool {
 	return h.awaited(PlaceOf(h.config.Domain, step))
 }
 
-// wentBack reports whether the state on disk may lack writes whose results have left.
-func (h *Holdings) wentBack(place nodestate.Place) bool {
+// finish ends a load, and tells it whether the state on disk may lack writes whose results have left.
+func (h *Holdings) finish(restoring *node.Restoring, place nodestate.Place) *node.State {
 	if h.reigns[place] == nil {
-		return false
+		return restoring.State(false)
 	}
 	found, _ := h.config.Store.Copy(place) // the load has reported a failure
-	return h.reigns[place].Standing().WentBack || found != nil && found.Rewound
+	if found != nil && found.Restored {
+		restoring.FromArchive()
+	}
+	return restoring.State(h.reigns[place].Standing().WentBack || found != nil && found.Rewound)
 }
 
 func (h *Holdings) endReign(place nodestate.Place) {

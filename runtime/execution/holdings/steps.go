@@ -84,7 +84,7 @@ func (h *Holdings) stateOf(env *operator.Environment, step *revision.Node) *node
 		// The place stays as it is until the step runs and replaces it.
 		rest := node.NewSalvaging(env, step)
 		if found, _ := h.config.Store.Salvage(place, rest.Shape(), rest.Add); found {
-			if state := rest.State(h.wentBack(place)); state.Size().Rows > 0 {
+			if state := h.finish(rest, place); state.Size().Rows > 0 {
 				h.report(err)
 				return state
 			}
@@ -94,7 +94,7 @@ func (h *Holdings) stateOf(env *operator.Environment, step *revision.Node) *node
 	if !found {
 		return nil
 	}
-	return restoring.State(h.wentBack(place))
+	return h.finish(restoring, place)
 }
 
 // Restore gives a new task the state of its predecessor, as far as that means the same to it. A task whose state is

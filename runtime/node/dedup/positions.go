@@ -1,6 +1,7 @@
 package dedup
 
 import (
+	"encoding/binary"
 	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -9,7 +10,7 @@ import (
 	"nervix/runtime/store/nodestate"
 )
 
-// Positions are those of the rows that a state has taken over, until their source has committed them.
+// Positions are those of the rows that a state has taken over or a sink has written, until their source has committed them.
 type Positions struct {
 	tracks map[trackID]*track
 	last   *track // that of the previous row of the batch
@@ -76,6 +77,17 @@ func (p *Positions) Add(at ack.Position) bool {
 		t.grown = append(t.grown, t.id)
 	}
 	return *t.word != before
+}
+
+// AddAll is Add for a batch. It appends the indexes of the new positions.
+func (p *Positions) AddAll(positions []ack.Position, fresh []int32) []int32 {
+	p.BeginBatch()
+	for i, at := range positions {
+		if p.Add(at) {
+			fresh = append(fresh, int32(i))
+		}
+	}
+	return fresh
 }
 
 // Remove takes an Add back.
@@ -167,7 +179,15 @@ const trackMemory = 24 * time.Hour
 
 // Capture adds the tracks that have changed, or all.
 func (p *Positions) Capture(changes *nodestate.Changes, whole bool) {
-	var records, items, tracks []int64
+	tracks, records, items, live := p.capture(whole)
+	changes.Live += live
+	changes.AddIntegers(tracksTable, savedTracks, tracks)
+	changes.AddIntegers(positionsTable, savedPositions, records)
+	changes.AddIntegers(itemsTable, savedItems, items)
+}
+
+// capture returns the cells of the three tables, and the rows that they would have as a whole.
+func (p *Positions) capture(whole bool) (tracks, records, items []int64, live int) {
 	now := time.Now().Unix()
 	for id, t := range p.tracks {
 		if t.prune(); t.changed {
@@ -177,7 +197,7 @@ func (p *Positions) Capture(changes *nodestate.Changes, whole bool) {
 			delete(p.tracks, id)
 			continue
 		}
-		changes.Live += 2 + len(t.words)
+		live += 2 + len(t.words)
 		if !t.changed && !whole {
 			continue
 		}
@@ -188,9 +208,7 @@ func (p *Positions) Capture(changes *nodestate.Changes, whole bool) {
 		}
 		tracks = append(tracks, int64(t.log), int64(t.path), nodestate.Flag(t.items), t.opened, t.used)
 	}
-	changes.AddIntegers(tracksTable, savedTracks, tracks)
-	changes.AddIntegers(positionsTable, savedPositions, records)
-	changes.AddIntegers(itemsTable, savedItems, items)
+	return tracks, records, items, live
 }
 
 func (t *track) appendRows(cells []int64, whole bool) []int64 {
@@ -221,24 +239,75 @@ func PositionsShape(name string) *arrow.Schema {
 
 // Restore applies such a table.
 func (p *Positions) Restore(from nodestate.Named) {
-	if cell := from.Integers; from.Name == tracksTable {
-		for row, log := range cell(0) {
-			t := p.track(trackID{uint64(log), uint32(cell(1)[row]), cell(2)[row] != 0})
-			t.opened, t.used = cell(3)[row], cell(4)[row]
+	columns, cells := make([][]int64, len(from.Columns)), make([]int64, len(from.Columns))
+	for i := range columns {
+		columns[i] = from.Integers(i)
+	}
+	for row := range from.Rows() {
+		for i := range cells {
+			cells[i] = columns[i][row]
 		}
+		p.restoreRow(from.Name, cells)
+	}
+}
+
+func (p *Positions) restoreRow(table string, cells []int64) {
+	log, path := uint64(cells[0]), uint32(cells[1])
+	if table == tracksTable {
+		t := p.track(trackID{log, path, cells[2] != 0})
+		t.opened, t.used = cells[3], cells[4]
 		return
 	}
-	logs, paths, floors, indexes, bits := from.Integers(0), from.Integers(1), from.Integers(2), from.Integers(3), from.Integers(4)
-	for row := range logs {
-		t, id := p.track(trackID{uint64(logs[row]), uint32(paths[row]), from.Name == itemsTable}), wordID{index: indexes[row]}
-		if t.items {
-			id.items = uint64(from.Integers(5)[row])
-		}
-		t.floor = floors[row]
-		if bits[row] == 0 {
-			clear(t.words)
-		} else {
-			t.words[id] = new(uint64(bits[row]))
+	t, id := p.track(trackID{log, path, table == itemsTable}), wordID{index: cells[3]}
+	if t.items {
+		id.items = uint64(cells[5])
+	}
+	t.floor = cells[2]
+	if bits := uint64(cells[4]); bits == 0 {
+		clear(t.words)
+	} else {
+		t.words[id] = &bits
+	}
+}
+
+// Outside a store, the same rows follow each other as bytes: the number of the table, and each cell as a varint.
+var packedTables = []struct {
+	name  string
+	cells int
+}{{tracksTable, savedTracks.NumFields()}, {positionsTable, savedPositions.NumFields()}, {itemsTable, savedItems.NumFields()}}
+
+// AppendChanges is Capture for a sink that stores the positions.
+func (p *Positions) AppendChanges(to []byte, whole bool) []byte {
+	tracks, records, items, _ := p.capture(whole)
+	for number, cells := range [][]int64{tracks, records, items} {
+		for i, cell := range cells {
+			if i%packedTables[number].cells == 0 {
+				to = append(to, byte(number))
+			}
+			to = binary.AppendVarint(to, cell)
 		}
 	}
+	return to
+}
+
+// Load replaces the positions by what AppendChanges has given, and reports whether that is readable.
+func (p *Positions) Load(saved []byte) bool {
+	*p = Positions{}
+	var cells []int64
+	for len(saved) > 0 {
+		if int(saved[0]) >= len(packedTables) {
+			return false
+		}
+		table := packedTables[saved[0]]
+		saved, cells = saved[1:], cells[:0]
+		for range table.cells {
+			cell, size := binary.Varint(saved)
+			if size <= 0 {
+				return false
+			}
+			saved, cells = saved[size:], append(cells, cell)
+		}
+		p.restoreRow(table.name, cells)
+	}
+	return true
 }

@@ -45,8 +45,10 @@ func New(ctx context.Context, env *operator.Environment, planned *revision.Node,
 	work := &emitter{
 		host: host, notices: builder.Notices(), plan: plan, width: len(output.Fields), buffer: flush.New(plan.Flush),
 		sent: operator.NewEdge(env, host.Identity(), soleRelay(env, plan.Inputs), true), schema: columnar.ArrowSchema(output),
-		link: operator.NewConnection(env, host.Identity()),
+		link:   operator.NewConnection(env, host.Identity()),
+		idSeed: idSeed(env.Revision.Domain, host.Identity().Name),
 	}
+	builder.Need(node.NeedsOf(plan))
 	builder.Dependencies(plan.States)
 	relays := builder.Inputs(plan.Inputs, plan.Detached, env.Wall)
 	schemas := program.Schemas{Input: input, State: builder.State}

@@ -57,6 +57,9 @@ type emitter struct {
 	outcomes []error
 	open     []int32
 	times    []int64 // of the records of a try that were confirmed; reused too
+	// positions are those of the messages of EXACTLY ONCE; reused too.
+	positions []ack.Position
+	idSeed    uint64
 	// publishing are the bytes that left the buffer and are not settled.
 	publishing int64
 	origin     origin
@@ -95,6 +98,9 @@ func (e *emitter) Pace() operator.Pace              { return operator.ByBatch }
 func (e *emitter) add(ctx context.Context, input int, b *batch.Batch, state []arrow.Array) {
 	r := e.host.Begin(b, state)
 	defer e.host.End()
+	if e.plan.Identifies {
+		r.Frame.IDs = rowIDs(e.idSeed, r.Acks, b.Rows)
+	}
 	if e.host.Where(input, r) {
 		e.build(ctx, input, r)
 	}
@@ -222,6 +228,9 @@ func (e *emitter) send(ctx, sending context.Context, b *batch.Batch, text []byte
 		}
 		e.messages = append(e.messages, record)
 		e.open = append(e.open, int32(row))
+	}
+	if node.WritesOnce(e.plan.Sink) {
+		e.locate(b)
 	}
 	e.settle(ctx, sending, b, len(text), failed)
 }

@@ -7,6 +7,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec/confluent"
 	"nervix/runtime/connector"
+	"nervix/runtime/node/dedup"
 	"nervix/runtime/node/operator"
 )
 
@@ -54,6 +55,12 @@ func (e *emitter) makeSink(ctx context.Context, env *operator.Environment, plan 
 	kafka, is := plan.Sink.(*revision.KafkaSink)
 	if !is {
 		return env.Connectors.Sink(ctx, use.Name, config)
+	}
+	if kafka.Positions != "" {
+		config.Written = &dedup.Positions{}
+		if env.Ownership != nil {
+			config.Ownership = env.Ownership(config.Domain, e.host.Identity())
+		}
 	}
 	external := &env.Revision.Codecs[plan.Codec]
 	schemas, err := confluent.New(config.Client, external, env.Schema(external.Schema), env.Files())

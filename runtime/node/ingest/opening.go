@@ -31,7 +31,7 @@ func (n *ingestor) makeSource(ctx context.Context, unit revision.Identity, notic
 		Sessions: env.Sessions, Notices: notices, Client: client, Host: env.HostIdentity, Window: &n.window,
 	}
 	if env.Ownership != nil {
-		config.Ownership = env.Ownership(config.Domain, unit.Name)
+		config.Ownership = env.Ownership(config.Domain, unit)
 	}
 	if env.Rewind != nil {
 		config.Rewind = env.Rewind(config.Domain, unit.Name)

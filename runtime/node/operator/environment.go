@@ -62,8 +62,8 @@ type Environment struct {
 	Backlogs map[revision.Identity]*connector.Backlog
 	// Sessions remembers what sources have left at their systems; it may be nil.
 	Sessions *connector.Sessions
-	// Ownership returns the claim of this node to an ingestor; it and its result may be nil.
-	Ownership func(domain, ingestor string) connector.Ownership
+	// Ownership returns the claim of this node to an ingestor or emitter; it and its result may be nil.
+	Ownership func(domain string, step revision.Identity) connector.Ownership
 	// Rewind returns what a restore asks of the consumer group of an ingestor; it and its result may be nil.
 	Rewind func(domain, ingestor string) connector.Rewind
 	// Stale returns what keeps records out of the ingestors, beside their own holds; it and its result may be nil.

@@ -20,7 +20,7 @@ import (
 type Outbox struct {
 	log  *ack.Log
 	next int64 // offset of the next row
-	// ancestors are the logs of the results that came through splits, oldest first.
+	// ancestors are the logs of the results that came through splits and backups, oldest first.
 	ancestors []ancestor
 	// origins are ordered by offset; the first savedOrigins of them were captured.
 	origins      []origin

@@ -166,11 +166,12 @@ func (c *Restoring) Left(present string) iter.Seq2[string, nodestate.Named] {
 }
 
 // Finish ends the restore. The results are due at once. A state that may have gone back behind a confirmed write goes on in
-// a new log: state downstream would otherwise take new results for repetitions. So does each heir of a split, but what it
-// has inherited keeps its positions, because that state may have it already.
-func (c *Restoring) Finish(wentBack, split bool) {
+// a new log: state downstream would otherwise take new results for repetitions. So does one of several that go on from
+// the same state: an heir of a split, or the copy in a backup. But what it has inherited keeps its positions, because
+// that state may have it already.
+func (c *Restoring) Finish(wentBack, inherited bool) {
 	o := c.into
-	if split {
+	if inherited {
 		o.log, o.ancestors = newLog(rand.Uint64()), append(o.ancestors, ancestor{o.log, o.next})
 	}
 	if wentBack {

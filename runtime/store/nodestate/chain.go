@@ -51,6 +51,8 @@ type Copy struct {
 	Doubted bool
 	// Rewound tells that other steps may have seen results that this copy lacks.
 	Rewound bool
+	// Restored tells that it comes from an archive, so that sinks may have seen such results.
+	Restored bool
 }
 
 // ErrGap tells that a piece does not follow what the store has.
@@ -98,7 +100,7 @@ func (s *Store) Copy(place Place) (*Copy, error) {
 	if header == nil {
 		return nil, err
 	}
-	return &Copy{positionOf(header), header.Doubted, header.Rewound}, nil
+	return &Copy{positionOf(header), header.Doubted, header.Rewound, header.Restored}, nil
 }
 
 func positionOf(header *checkpoint.Header) Position {
@@ -157,7 +159,7 @@ func (s *Store) put(place Place, piece *Piece) error {
 	}
 	if whole {
 		s.dropOthers(batch, place, header.First, end, end+sections)
-		header = &checkpoint.Header{Fingerprint: piece.Fingerprint, First: end, Rewound: piece.Rewound}
+		header = &checkpoint.Header{Fingerprint: piece.Fingerprint, First: end, Rewound: piece.Rewound, Restored: piece.Restored}
 	}
 	header.Sections, header.Reign, header.Write, header.Doubted = header.Sections+sections, piece.At.Reign, piece.At.Write, false
 	encoded, err := header.Encode()
@@ -200,7 +202,7 @@ func read(view database.Snapshot, place Place, offset uint64) (*Piece, error) {
 	if header == nil {
 		return nil, err
 	}
-	piece, bytes := &Piece{Fingerprint: header.Fingerprint, At: positionOf(header), Offset: offset, Rewound: header.Rewound}, 0
+	piece, bytes := &Piece{Fingerprint: header.Fingerprint, At: positionOf(header), Offset: offset, Rewound: header.Rewound, Restored: header.Restored}, 0
 	for number := offset; number < header.Sections; number++ {
 		data, err := view.Get(place.section(header.First + number))
 		if err != nil {

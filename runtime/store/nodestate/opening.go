@@ -1,7 +1,9 @@
 package nodestate
 
 import (
+	"encoding/binary"
 	"errors"
+	"math/rand/v2"
 	"slices"
 
 	"nervix/generated/checkpoint"
@@ -25,6 +27,9 @@ var citing = []string{"window processor", "correlator", "relay"}
 // prepare brings what an earlier process has left to the present layout, and marks every copy if the journal was cut.
 // Each place changes in one write, so a crash only makes the next start go on.
 func (s *Store) prepare() error {
+	if err := s.identify(); err != nil {
+		return err
+	}
 	places, err := s.All()
 	if err != nil {
 		return err
@@ -42,6 +47,18 @@ func (s *Store) prepare() error {
 		return err
 	}
 	return s.db.ForgetCut()
+}
+
+// identify reads the identity of the store, or draws it.
+func (s *Store) identify() error {
+	key := []byte{spaceIdentity}
+	saved, err := s.db.Get(key)
+	if err != nil || saved != nil {
+		s.identity, _ = binary.Uvarint(saved)
+		return err
+	}
+	s.identity = rand.Uint64()
+	return s.db.Set(key, binary.AppendUvarint(nil, s.identity))
 }
 
 // registries returns the saved registries of a domain as tables of branches. Only the plan knows which of them a

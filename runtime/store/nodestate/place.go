@@ -26,6 +26,7 @@ const (
 	spaceSections = 's'
 	spaceRecords  = 'o'
 	spaceClaims   = 'c'
+	spaceIdentity = 'i'
 )
 
 // domainKey begins the keys of all places of a domain.

@@ -30,7 +30,8 @@ var format = &database.Format{
 
 // Store is the durable node state of one cluster node. It is safe for concurrent use.
 type Store struct {
-	db *database.DB
+	db       *database.DB
+	identity uint64
 	// claiming keeps the test of a claim and the purge that follows together.
 	claiming sync.Mutex
 	// purging keeps a purge from falling between a write and the header that it follows.
@@ -61,6 +62,9 @@ func configOf(dir string, fs vfs.FS) database.Config {
 		AfterCut: "recent keys, windows, materialized rows and offsets go on from an earlier moment",
 	}
 }
+
+// Identity tells this store from any other. It never changes.
+func (s *Store) Identity() uint64 { return s.identity }
 
 // Close ends the store; its checkpointers have been stopped.
 func (s *Store) Close() error { return s.db.Close() }

@@ -138,7 +138,7 @@ func (b *bench) openBroker(r *row, d *dataset, s *setting) {
 	case byKafka:
 		s.broker = b.start("broker", nil, program, "kafka", kafkaPort)
 		awaitPort(s.broker, kafkaAddress)
-		makeTopics(kafkaAddress, partitions, s.topicIn, s.topicOut)
+		makeTopics(kafkaAddress, partitions, s.topicIn, s.topicOut, "positions")
 		produce(d, kafkaAddress, s.topicIn)
 	}
 }
@@ -160,6 +160,9 @@ func openSink(r *row, d *dataset, s *setting) *sink {
 	case byRabbitMQ:
 		return watchQueue(d, s.topicOut)
 	case byKafka:
+		if r.once {
+			return readCommitted(kafkaAddress, s.topicOut)
+		}
 		return watchTopic(kafkaAddress, s.topicOut)
 	}
 	return follow(s.out, r.each)

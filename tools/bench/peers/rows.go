@@ -7,6 +7,7 @@ type row struct {
 	repeats    bool // the input repeats one record in ten
 	guest      bool // the graph has a WASM processor
 	asks       bool // the graph looks the records up in PostgreSQL
+	once       bool // the graph writes transactions
 	records    int
 	perPost    int // records in one HTTP body or Arrow batch
 	expect     func(*facts) int
@@ -48,6 +49,10 @@ var rows = []row{
 	{
 		name: "w1d", work: "the same, 4 partitions, at least once", in: byKafka, out: byKafka,
 		records: 2_000_000, expect: kept, graph: "kafka.nspl", peer: "kafka.yaml", target: 8,
+	},
+	{
+		name: "kafka-once", work: "the same with EXACTLY ONCE", in: byKafka, out: byKafka, once: true,
+		records: 2_000_000, expect: kept, graph: "kafka-once.nspl", beside: "w1d",
 	},
 	{
 		name: "mqtt", work: "as w1a, MQTT 3.1.1 with QoS 0", in: byMQTT, out: byMQTT,

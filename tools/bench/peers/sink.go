@@ -192,6 +192,33 @@ func watchTopic(address, topic string) *sink {
 	return s
 }
 
+// readCommitted counts the records of a topic by reading them, because the markers of transactions take offsets too.
+func readCommitted(address, topic string) *sink {
+	s := &sink{}
+	client, err := kgo.NewClient(kgo.SeedBrokers(address), kgo.ConsumeTopics(topic), kgo.FetchIsolationLevel(kgo.ReadCommitted()))
+	check(err)
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		for {
+			fetches := client.PollFetches(context.Background())
+			if fetches.IsClientClosed() {
+				return
+			}
+			for record := range fetches.RecordsAll() {
+				if s.count.Add(1)%checkEvery == 1 {
+					checkFiltered(record.Value)
+				}
+			}
+		}
+	}()
+	s.stop = func() {
+		client.Close()
+		<-done
+	}
+	return s
+}
+
 func checkTopic(address, topic string) {
 	client, err := kgo.NewClient(kgo.SeedBrokers(address), kgo.ConsumeTopics(topic))
 	check(err)

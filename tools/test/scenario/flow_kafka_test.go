@@ -197,13 +197,14 @@ func (b *kafkaBroker) produce(ctx context.Context, topic string, list, headers [
 	return b.client.ProduceSync(ctx, records...).FirstErr()
 }
 
-// record copies a topic from its start to a file until the script ends.
+// record copies the committed records of a topic from its start to a file until the script ends.
 func (b *kafkaBroker) record(ts *testscript.TestScript, topic, file string) error {
 	to, err := newRecording(ts, file)
 	if err != nil {
 		return err
 	}
-	consumer, err := kgo.NewClient(append(slices.Clone(b.options), kgo.ConsumeTopics(topic), kgo.FetchMaxWait(glance))...)
+	consumer, err := kgo.NewClient(append(slices.Clone(b.options), kgo.ConsumeTopics(topic), kgo.FetchMaxWait(glance),
+		kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.KeepControlRecords())...)
 	if err != nil {
 		return err
 	}
@@ -211,12 +212,16 @@ func (b *kafkaBroker) record(ts *testscript.TestScript, topic, file string) erro
 	stageOf(ts).outputs[file] = func(ctx context.Context) error { return b.caughtUp(ctx, topic, &copied) }
 	var done sync.WaitGroup
 	done.Go(func() {
-		for {
+		for next := map[int32]int64{}; ; {
 			fetches := consumer.PollFetches(context.Background())
 			if fetches.IsClientClosed() {
 				return
 			}
 			fetches.EachRecord(func(r *kgo.Record) {
+				defer copied.Add(r.Offset + 1 - next[r.Partition])
+				if next[r.Partition] = r.Offset + 1; r.Attrs.IsControl() {
+					return
+				}
 				var headers [][2]string
 				for _, header := range r.Headers {
 					headers = append(headers, [2]string{header.Key, string(header.Value)})
@@ -228,7 +233,6 @@ func (b *kafkaBroker) record(ts *testscript.TestScript, topic, file string) erro
 					r.Value = []byte("@tombstone")
 				}
 				to.write(r.Value, headers)
-				copied.Add(1)
 			})
 		}
 	})
@@ -240,7 +244,7 @@ func (b *kafkaBroker) record(ts *testscript.TestScript, topic, file string) erro
 	return nil
 }
 
-// caughtUp waits until as many records were copied as the topic holds.
+// caughtUp waits until as many offsets were passed as the topic holds.
 func (b *kafkaBroker) caughtUp(ctx context.Context, topic string, copied *atomic.Int64) error {
 	ends, err := kadm.NewClient(b.client).ListEndOffsets(ctx, topic)
 	if err != nil {
