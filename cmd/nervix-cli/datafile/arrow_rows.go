@@ -38,7 +38,7 @@ func (in *Input) cutArrow(fields []revision.WireField, f *filler) (Cutter, error
 	in.tellOfPandas(in.batches.Pandas)
 	for _, column := range in.batches.Opaque {
 		if slices.ContainsFunc(members, func(m member) bool { return in.batches.Schema.Field(m.column).Name == column.ColumnPath()[0] }) {
-			in.notice("'%s' has the type %s of Parquet, which is read as the base64 of its bytes", column.Path(), column.LogicalType())
+			in.notice(signOpaqueType, column.Path(), column.LogicalType())
 		}
 	}
 	var wanted []int

@@ -135,7 +135,7 @@ func (c Column) Nulled(read *Column) string {
 	if c.null == nil || c.Verbatim || c.Type.Kind == datatype.KindString || read.Type.Kind != datatype.KindString {
 		return ""
 	}
-	return fmt.Sprintf("expressions read '%s' as text, but it is written as %s: %s, which is null there; --type '%[1]s=STRING' writes all as text", c.Name, c.Type.Kind, c.null)
+	return signNullAsText.with(c.Name, c.Type.Kind, c.null)
 }
 
 // Shortened tells of numbers that may be versions, and lose a zero; empty without any.
@@ -143,7 +143,7 @@ func (c Column) Shortened() string {
 	if kind := c.Type.Kind; c.version == nil || kind != datatype.KindF64 && (!c.Verbatim || c.Usual().Type.Kind != datatype.KindF64) {
 		return ""
 	}
-	return shortened(c.Name, c.version)
+	return signVersions.with(c.Name, c.version)
 }
 
 // Padded names a cell with blanks around its value; empty if there is none.
@@ -169,7 +169,7 @@ func (c Column) Undecided() bool { return c.open }
 // an expression reads it, and stored is that of Passed.
 func (c Column) Doubt(used, stored bool) string {
 	if c.odd == nil && c.points && c.example == nil && c.Type.Kind == datatype.KindString && !c.Converted {
-		return fmt.Sprintf("'%s' is read as text, because it has decimal points in a file with decimal commas; --decimal '%[1]s=.' reads numbers", c.Name)
+		return signPointsAmongCommas.with(c.Name)
 	}
 	if c.odd != nil && c.odd == c.number && c.Type.Kind <= datatype.KindF64 && !c.rounded { // it is odd only among texts
 		c.odd = c.noNumber
@@ -188,27 +188,27 @@ func (c Column) Doubt(used, stored bool) string {
 	case c.Verbatim && c.typed && !stored:
 		return ""
 	case c.marked:
-		return fmt.Sprintf("not all values of '%s' are read as numbers: %s; --decimal , reads decimal commas, and --decimal . commas between thousands", c.Name, at)
+		return signMarkedNumbers.with(c.Name, at)
 	case c.wide && c.Verbatim:
-		return fmt.Sprintf("'%s' is written in microseconds, because %s", c.Name, at)
+		return signWideInstants.with(c.Name, at)
 	case c.wide && c.Type.Kind == datatype.KindDatetime:
-		return fmt.Sprintf("'%s' is read as DATETIME, which holds the years 1678 to 2261, but %s; --type '%[1]s=STRING' compares the texts", c.Name, at)
+		return signWideInstantsInUse.with(c.Name, at)
 	case c.odd != c.example && c.Codes && c.Type.Kind == datatype.KindString: // --null would lose a sound value
-		return fmt.Sprintf("not all values of '%s' are read as numbers: %s, which one would not give back; --type '%[1]s=F64' reads numbers all the same, and may make two values one", c.Name, at)
+		return signCodes.with(c.Name, at)
 	case used && (c.Type.Kind == datatype.KindVec || c.odd != c.example && c.Codes): // and so it would here
-		return fmt.Sprintf("'%s' is read as %s, which does not hold all its values: %s", c.Name, c.Type.Kind, at)
+		return signUnheldValue.with(c.Name, c.Type.Kind, at)
 	case c.Type.Kind != datatype.KindString && used: // as text, the expression would mean something else
-		return fmt.Sprintf("'%s' is read as %s, but %s; %s", c.Name, c.Type.Kind, at, null)
+		return signOddValueInUse.with(c.Name, c.Type.Kind, at, null)
 	case c.Type.Kind != datatype.KindString:
-		return fmt.Sprintf("'%s' is read as %s, but %s; %s, and --type '%[1]s=STRING' reads all as text", c.Name, c.Type.Kind, at, null)
+		return signOddValue.with(c.Name, c.Type.Kind, at, null)
 	case c.Verbatim && c.stray:
-		return fmt.Sprintf("the values of '%s' have no single type: %s; %s, and --type '%[1]s=STRING' writes all as text", c.Name, at, null)
+		return signStrayValue.with(c.Name, at, null)
 	case c.Verbatim && len(c.Readings) > 0 && c.Readings[0].Kind == datatype.KindVec:
-		return fmt.Sprintf("the lists of '%s' are written as their JSON text, because %s", c.Name, at)
+		return signOddList.with(c.Name, at)
 	case c.Verbatim || c.typed || used:
-		return fmt.Sprintf("the values of '%s' have no single type, and are read as text: %s; --type '%[1]s=%[3]s", c.Name, at, usual)
+		return signMixedValues.with(c.Name, at, usual)
 	}
-	return fmt.Sprintf("'%s' is read as text, because %s; %s, and --type '%[1]s=%[4]s", c.Name, at, null, usual)
+	return signTextAmongValues.with(c.Name, at, null, usual)
 }
 
 // OrderedAs returns the type in which the values have their own order, if that of their texts may be another.

@@ -66,7 +66,7 @@ func (e *elements) Read(to []byte) (int, error) {
 // tell names the first value that gives no record, as a page with an error among those of an API does.
 func (e *elements) tell(in *Input) {
 	if e != nil && e.lacking.Load() > 0 {
-		in.notice("its value %d is the first without a list at %s, which --each names; such values are left out", e.lacking.Load(), e.path)
+		in.notice(signValueWithoutList, e.lacking.Load(), e.path)
 	}
 }
 

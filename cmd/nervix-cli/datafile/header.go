@@ -2,7 +2,6 @@ package datafile
 
 import (
 	"bytes"
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -60,14 +59,14 @@ func findLayout(text []byte, ended bool, format Format, wanted []revision.WireFi
 		l.passTitles()
 		if o.Separator == 0 && len(separators) > 1 && l.isOneColumn() {
 			if l.separator != ',' || l.fit[1] == len(l.rows)-1 { // 1,5 and 3 are numbers for certain
-				l.doubt(fmt.Sprintf("it was read as one column, although its rows have a %s; --skip 1 takes its first line for a title, and splits the others there", shown([]byte{l.separator})))
+				l.doubt(signOneColumn, shown([]byte{l.separator}))
 			}
 			l.separator, l.single, l.first, l.fit = unusedSeparator(l.separator), true, 0, [3]int{0, 0, 1}
 			l.rows = top.rows(l.start, l.separator)
 		}
 	}
 	if len(l.rows) > 2 && o.Skip == nil && l.mayHaveTitle() {
-		l.doubt("its first line is read as a row of one column, and could be a title; --skip 1 passes it, and --skip 0 confirms it")
+		l.doubt(signLoneFirstLine)
 	}
 	if o.Header != nil {
 		l.headless = !*o.Header
@@ -77,8 +76,7 @@ func findLayout(text []byte, ended bool, format Format, wanted []revision.WireFi
 	l.judgeFault(top, o.Skip == nil)
 	// No line is left out in silence.
 	if before := text[:l.firstRow().from]; len(bytes.Trim(before[start:], " \t\r\n"+separators)) > 0 && o.Skip == nil {
-		l.doubt(fmt.Sprintf("its first %d line(s) were taken for a title or comments; --skip N names the lines before the table, and --skip 0 keeps all",
-			countLines(bytes.TrimRight(before, "\r\n"))+1))
+		l.doubt(signTitle, countLines(bytes.TrimRight(before, "\r\n"))+1)
 	}
 	return l
 }
@@ -111,7 +109,7 @@ func (l *layout) judgeFault(top head, titles bool) {
 	}
 }
 
-func (l *layout) doubt(text string) { l.doubts = append(l.doubts, text) }
+func (l *layout) doubt(g guess, arguments ...any) { l.doubts = append(l.doubts, g.with(arguments...)) }
 
 func unusedSeparator(used byte) byte {
 	if used == ',' {
@@ -191,7 +189,7 @@ func (h head) bestLayout(start int, separators string, wanted []revision.WireFie
 		}
 	}
 	if rival.fit[1] > 1 && rival.fit[0] == best.fit[0] && rival.fit[1] == best.fit[1] {
-		best.doubt(fmt.Sprintf("its separator is taken to be %s, and could be %s; --separator names it", shown([]byte{best.separator}), shown([]byte{rival.separator})))
+		best.doubt(signRivalSeparator, shown([]byte{best.separator}), shown([]byte{rival.separator}))
 	}
 	return best
 }
@@ -253,9 +251,9 @@ func (l *layout) judgeHeader() {
 	switch {
 	case like && (len(below) == 0 || !first.numbersColumns(&below[0])):
 		l.headless = true
-		l.doubt("its first row has the types of the others, and is read as a record with the columns column_1, column_2 and so on; --header takes it for their names")
+		l.doubt(signTypedFirstRow)
 	case first.hasValue(), null, !first.provesHeader(below):
-		l.doubt("its first row is taken for the header, and could be a record; --no-header reads it as one, and --header confirms it")
+		l.doubt(signUnprovenHeader)
 	}
 }
 

@@ -82,7 +82,7 @@ func (o Options) Open(ctx context.Context, path string, standard io.Reader) (_ *
 	} else {
 		in.From = in.file
 	}
-	in.options.Times.doubt, in.options.Times.counted = func(text string) { in.notice("%s", text) }, in.tellCount
+	in.options.Times.doubt, in.options.Times.counted = in.notice, in.tellCount
 	defer func() {
 		if err != nil {
 			in.Close()
@@ -135,7 +135,7 @@ func (in *Input) skipLines() error {
 		case size > 0:
 			in.Text, in.Passed = in.Text[size:], in.Passed+1
 		case in.Ended:
-			in.notice("--skip %d leaves nothing of its %d line(s)", *in.options.Skip, in.Passed)
+			in.notice(signAllSkipped, *in.options.Skip, in.Passed)
 			return nil
 		default:
 			if err := in.More(file.FirstPatience); err != nil {

@@ -36,8 +36,7 @@ func (j *joins) note(in *Input, row []byte, cells []cell, err error, lines int) 
 	}
 	if stray {
 		j.separator = 0
-		in.notice("the quote that begins a cell in line %d is read up to the next one, across separators and lines, so that its row has %d line(s); --no-quotes reads quotes as text",
-			lines+1, countLines(bytes.TrimRight(row, "\r\n"))+1)
+		in.notice(signQuoteAcrossLines, lines+1, countLines(bytes.TrimRight(row, "\r\n"))+1)
 	}
 }
 

@@ -163,12 +163,12 @@ func (p *plainLines) read(text []byte) (stamp, bool) {
 func (p *plainLines) date(found *finding) {
 	times := &p.in.options.Times
 	if found.unclear != nil && times.Zone == nil && len(p.in.told) < mostNotices {
-		p.in.notice("'%s' behind the time names no zone for certain, and the time is read as UTC; --zone names one, such as Europe/London", found.unclear)
+		p.in.notice(signUnclearZoneInLog, found.unclear)
 	}
 	p.doubtSuffix(&found.stamp)
 	keyed := bytes.TrimRight(found.before, `"`)
 	if p.inner && p.time == nil && !bytes.HasSuffix(keyed, []byte("time=")) && !bytes.HasSuffix(keyed, []byte("ts=")) {
-		p.in.notice("the time of a line is the first instant in it; --time-format names the spelling of another")
+		p.in.notice(signInnerInstant)
 	}
 	if found.year == 0 || p.undated != nil {
 		p.giveYear(&found.stamp)
@@ -198,7 +198,7 @@ func (p *plainLines) giveYear(t *stamp) {
 			}
 		}
 		p.year = t.year
-		p.in.notice("its dates have no year, and begin in %d; --year names another", p.year)
+		p.in.notice(signLogWithoutYear, p.year)
 	case p.month-t.month > 6:
 		p.year++
 	case p.month > 0 && t.month-p.month > 10:

@@ -21,7 +21,7 @@ func (p *plainLines) doubt(line []byte) {
 	}
 	if found := partOf(timeOfDay, line); found != nil {
 		p.doubted = true
-		p.in.notice("the line with '%s' has no instant in a known spelling and place, so it takes the time of the line before, as all such lines do; --time-format names a spelling", found)
+		p.in.notice(signUnreadTime, found)
 	}
 }
 
@@ -33,10 +33,10 @@ func (p *plainLines) doubtSuffix(t *stamp) {
 	}
 	if read := p.habit.doubt(t, p.suffix, p.rest); read != "" && !p.habit.told {
 		p.habit.told = true
-		p.in.notice("'%s' is read as a part of the time before it, and could begin the message; --time-format names the spelling of the times", read)
+		p.in.notice(signDoubtfulSuffix, read)
 	}
 	if unread := unreadSuffix(t, p.rest, times.Zone != nil); unread != nil {
-		p.in.notice("'%s' behind the time is not read as a part of it; --zone names a zone, and --time-format a spelling", unread)
+		p.in.notice(signUnreadSuffix, unread)
 	}
 }
 

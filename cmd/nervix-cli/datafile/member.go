@@ -50,7 +50,7 @@ func (in *Input) match(names []string, fields []revision.WireField) ([]member, e
 		case in.inFolder(field.Name):
 		case column >= 0:
 			if in.inference != nil && csv.Signs(names[column]) != csv.Signs(name) {
-				in.notice("its column '%s' is read as '%s' of another file", names[column], name)
+				in.notice(signRespelledColumn, names[column], name)
 			}
 			members = append(members, member{field: field, index: i, column: column, key: append(textcodec.AppendString([]byte{','}, []byte(field.Name)), ':')})
 		case !field.Optional && in.table != nil && in.table.header == nil && in.table.known == nil && in.options.Header == nil:
@@ -58,9 +58,9 @@ func (in *Input) match(names []string, fields []revision.WireField) ([]member, e
 		case !field.Optional:
 			return nil, in.Unusable(fmt.Sprintf("it has no column '%s' among its %d; it was read as %s", field.Name, len(names), in.Format))
 		case in.inference != nil && in.inference.named(field.Name):
-			in.notice("it has no column '%s', so the flags see null in all its rows", field.Name)
+			in.notice(signFlagWithoutColumn, field.Name)
 		case slices.ContainsFunc(foldersOf(in.Name, func(string) bool { return false }), func(f folder) bool { return strings.EqualFold(f.name, field.Name) }):
-			in.notice("only its folder has '%s', which a graph does not read; a run without a graph adds the column", field.Name)
+			in.notice(signOnlyInFolder, field.Name)
 		case in.inference == nil:
 			absent = append(absent, field.Name)
 		}
@@ -73,7 +73,7 @@ func (in *Input) match(names []string, fields []revision.WireField) ([]member, e
 		return slices.ContainsFunc(members, func(m member) bool { return names[m.column] == name })
 	})
 	for _, name := range absent {
-		in.notice("it has no column '%s', so that field is null%s", name, nearest(unread, name))
+		in.notice(signFieldWithoutColumn, name, nearest(unread, name))
 	}
 	return members, nil
 }
@@ -132,14 +132,14 @@ func (in *Input) plain(m *member, value []byte) []byte {
 	switch name, comma := in.table.names[m.column], bytes.IndexByte(value, ',') >= 0; {
 	case m.mark == 0 && !comma && bytes.IndexByte(value, '.') >= 0:
 		if m.guessed = false; textcodec.GroupedNumber.Match(value) {
-			in.notice("'%s' is read with decimal points, which could stand between thousands; --decimal '%[1]s=,' reads them so, and --decimal . confirms it", name)
+			in.notice(signDecimalPoints, name)
 		}
 	case m.mark == ',' && (comma && in.table.doubtful || !comma && len(plain) < len(value)):
 		example := ""
 		if m.inferred != nil { // a graph may declare the field sensitive
 			example = fmt.Sprintf(", so %s is %s", value, plain)
 		}
-		in.notice("'%s' is read with decimal commas and points between thousands%s; --decimal '%[1]s=.' reads decimal points, and --decimal , confirms it", name, example)
+		in.notice(signDecimalCommas, name, example)
 		m.guessed = false
 	}
 	return plain

@@ -2,7 +2,7 @@ package datafile
 
 import (
 	"bytes"
-	"fmt"
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -51,11 +51,27 @@ func EncodingOf(name string) (encoding.Encoding, bool) {
 }
 
 // notice tells of a guess once.
-func (in *Input) notice(format string, arguments ...any) {
-	if text := fmt.Sprintf(format, arguments...); !in.told[text] {
+func (in *Input) notice(g guess, arguments ...any) { in.once(g.with(arguments...)) }
+
+func (in *Input) once(text string) {
+	if !in.told[text] {
 		in.told[text] = true
 		in.inOrder(func() { in.tell(text) })
 	}
+}
+
+// recurrence counts how often a sign is met, from its first line on.
+type recurrence struct{ count, told, line int }
+
+func (r *recurrence) add(line int) { r.count, r.line = r.count+1, cmp.Or(r.line, line) }
+
+// due reports whether the count is to be told now: at the end, and once for a pipe that is silent.
+func (r *recurrence) due(ended bool) bool {
+	if r.count == r.told || !ended && r.told > 0 {
+		return false
+	}
+	r.told = r.count
+	return true
 }
 
 func (in *Input) tell(text string) {
@@ -139,7 +155,7 @@ func (in *Input) recoded(row []byte) []byte {
 	if in.unicode || utf8.Valid(row) {
 		return row
 	}
-	in.notice("it is not UTF-8, and is read as Windows-1252; --encoding names another encoding")
+	in.notice(signNotUTF8)
 	row, _ = charmap.Windows1252.NewDecoder().Bytes(row) // every byte has a character
 	return row
 }

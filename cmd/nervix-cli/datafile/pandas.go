@@ -17,12 +17,12 @@ func (in *Input) tellOfPandas(description string) {
 	_ = json.Unmarshal([]byte(description), &frame) // An index that is stored as a column is a text here, and is passed over.
 	for _, index := range frame.Indexes {
 		if index.Kind == "range" && index.Name != "" {
-			in.notice("pandas has left its index '%s' out of the columns, because it counts evenly; reset_index() before saving keeps it", index.Name)
+			in.notice(signPandasIndex, index.Name)
 		}
 	}
 	for _, column := range frame.Columns {
 		if strings.HasPrefix(column.Type, "period[") {
-			in.notice("'%s' has the type %s of pandas, which is read as the number of such periods since 1970", column.Name, column.Type)
+			in.notice(signPandasPeriod, column.Name, column.Type)
 		}
 	}
 }

@@ -80,12 +80,12 @@ func (r *reshaper) append(to, record []byte) []byte {
 	for _, path := range r.Lifted {
 		if bytes.Contains(record, []byte(path)) {
 			if literal, _ := r.member(record, path); literal != nil {
-				r.in.notice("a record has a member whose own name is '%s'; it is read as that path, and written only if --fields names it", path)
+				r.in.notice(signDottedMember, path)
 			}
 		}
 		value, blocked := r.finder.path(record, path)
 		if add(path, value); blocked {
-			r.in.notice("'%s' is null in a record that has a list or a plain value where the path needs an object", path)
+			r.in.notice(signBlockedPath, path)
 		}
 	}
 	for _, name := range r.originals {

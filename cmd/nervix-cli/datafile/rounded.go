@@ -2,7 +2,6 @@ package datafile
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/binary"
 	"errors"
 	"io"
@@ -19,8 +18,8 @@ import (
 type rounding struct {
 	field string
 	// key ends the text before a value of the field.
-	key               []byte
-	count, told, line int
+	key []byte
+	recurrence
 	// escaped tells that a file may spell the key in another way.
 	escaped bool
 }
@@ -69,9 +68,8 @@ func suspect(p *Piece, floats []rounding) bool {
 // tellCounts tells what was rounded at the end, and once for a pipe that is silent.
 func (in *Input) tellCounts(floats []rounding, ended bool) {
 	for i := range floats {
-		if f := &floats[i]; f.count > f.told && (ended || f.told == 0) {
-			f.told = f.count
-			in.notice("'%s' is read as F64, which rounds %d number(s) from line %d on; --type '%[1]s=STRING' keeps their digits, and --sample N looks at more records", f.field, f.count, f.line)
+		if f := &floats[i]; f.due(ended) {
+			in.notice(signRounded, f.field, f.count, f.line)
 		}
 	}
 }
@@ -103,11 +101,11 @@ func countRounded(finder *finder, record []byte, line int, floats []rounding) {
 func (f *rounding) note(value []byte, line int) {
 	for from, end := nextLong(value, 0); from < end; from, end = nextLong(value, end) {
 		if rounds(value[from:end]) {
-			f.count, f.line = f.count+1, cmp.Or(f.line, line)
+			f.add(line)
 		}
 	}
 	for rest := behindTiny(value); rest != nil; rest = behindTiny(rest) {
-		f.count, f.line = f.count+1, cmp.Or(f.line, line)
+		f.add(line)
 	}
 }
 

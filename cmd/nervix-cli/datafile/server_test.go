@@ -22,6 +22,7 @@ import (
 	"nervix/runtime/codec/file"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/store/content"
+	"nervix/tools/harness/effort"
 )
 
 // These tests read files as a server does, with the writers of this package at hand.
@@ -147,16 +148,16 @@ func TestAServerNamesWhatIsWrongWithAWholeFile(t *testing.T) {
 
 func TestARowThatDoesNotFitKeepsItsPlaceOnAServer(t *testing.T) {
 	var rows []string
-	table, lines := "id,name\n", ""
+	table, lines := []byte("id,name\n"), []byte(nil)
 	bad := func(row int) bool { return row == 0 || row == 4095 || row > 5000 && row < 5400 && row%3 == 0 }
 	for row := range 9000 {
 		id := fmt.Sprint(row)
 		if bad(row) {
 			id = "null"
 		}
-		table, lines, rows = table+id+",n\n", lines+`{"id":`+id+`,"name":"n"}`+"\n", append(rows, `{"ID":`+id+`,"name":"n"}`)
+		table, lines, rows = append(table, id+",n\n"...), append(lines, `{"id":`+id+`,"name":"n"}`+"\n"...), append(rows, `{"ID":`+id+`,"name":"n"}`)
 	}
-	for of, saved := range map[*revision.Codec]string{csvCodec: table, jsonCodec: lines, parquetCodec: packed(t, ".gz", parquetOf(t, strings.Join(rows, ","), peopleFields...))} {
+	for of, saved := range map[*revision.Codec]string{csvCodec: string(table), jsonCodec: string(lines), parquetCodec: packed(t, ".gz", parquetOf(t, strings.Join(rows, ","), peopleFields...))} {
 		records, err := servePeople(t, of, saved)
 		require.NoError(t, err)
 		require.Len(t, records, len(rows))
@@ -239,7 +240,7 @@ func TestAFailureOfTheStoreIsNeitherDamageNorTheEnd(t *testing.T) {
 func TestDamagedParquetCostsAServerNoPanicAndLittleMemory(t *testing.T) {
 	whole := parquetOf(t, `{"ID":1,"name":"a"},{"ID":2}`, peopleFields...)
 	var before, after runtime.MemStats
-	for at := range len(whole) {
+	for at := 0; at < len(whole); at += effort.Times(5, 1) {
 		for _, damage := range []string{"\x00", "\x7f", "\xfc\xff\xff\xff\x07", "\xfc\xff\xff\xff\x1f"} {
 			runtime.ReadMemStats(&before)
 			if _, err := servePeople(t, parquetCodec, whole[:at]+damage+whole[min(at+len(damage), len(whole)):]); err != nil {

@@ -79,19 +79,17 @@ func (r *rowOfSums) tell(in *Input) {
 	if r.rows < 2 || len(in.table.names) < 2 {
 		return
 	}
-	const advice = "counts like any other; if it holds sums, --where can leave it out"
 	if r.opening != "" {
-		in.notice("the row in line %d begins with '%s' and %s", r.openingLine, r.opening, advice)
+		in.notice(signLabelOfSums, r.openingLine, r.opening)
 	}
 	if r.line > 0 && r.row > 1 && r.rows-r.row <= footerRows {
-		in.notice("the row in line %d begins with '%s' and %s", r.line, r.labels[len(r.labels)-1], advice)
+		in.notice(signLabelOfSums, r.line, r.labels[len(r.labels)-1])
 	}
 	if r.bareLine > 0 && r.blanks == 1 && r.rows > 2 {
-		in.notice("the last row, in line %d, is the only one without '%s' and %s", r.bareLine, in.table.names[0], advice)
+		in.notice(signBareLastRow, r.bareLine, in.table.names[0])
 	}
 	if r.firstBareLine > 0 && r.blanks == 1 && r.rows > 2 {
-		in.notice("the first row, in line %d, is the only one without '%s' and counts like any other; if it holds sums or belongs to the header, --where can leave it out",
-			r.firstBareLine, in.table.names[0])
+		in.notice(signBareFirstRow, r.firstBareLine, in.table.names[0])
 	}
 	*r = rowOfSums{}
 }

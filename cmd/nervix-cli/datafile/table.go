@@ -2,7 +2,6 @@ package datafile
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -60,7 +59,7 @@ func (in *Input) openTable(wanted []revision.WireField) (*textTable, error) {
 		in.table = in.accessTable()
 	case Text:
 		if in.table = in.linesTable(); in.tabular {
-			in.notice("it is read as lines, and could be a table without a header; --no-header reads it as one, and --in-format text confirms the lines")
+			in.notice(signTabularLines)
 		}
 	default:
 		l, err := in.layout(wanted)
@@ -114,7 +113,7 @@ func (in *Input) delimitedTable(l *layout, wanted []revision.WireField) *textTab
 	}
 	table.names = distinct(table.names, map[string]bool{"": true})
 	for _, doubt := range l.doubts {
-		in.notice("%s", doubt)
+		in.once(doubt)
 	}
 	points := hasDecimalPoint(in.Text[first.end:], l.separator)
 	if table.commas, table.doubtful = l.separator == ';' && commaNumber.Match(in.Text), !points; table.commas {
@@ -233,7 +232,7 @@ func (in *Input) cutText(fields []revision.WireField, f *filler) (Cutter, error)
 	}
 	var cells []cell
 	empty := 0 // the line of the first row without a value; -1 once that is told
-	var repeats repeatedHeaders
+	var repeats recurrence
 	var sums rowOfSums
 	var widths widths
 	return func() (Piece, error) {
@@ -243,7 +242,7 @@ func (in *Input) cutText(fields []revision.WireField, f *filler) (Cutter, error)
 			var err error
 			if !full {
 				if len(in.Text) > 0 && in.Text[0] == 0 {
-					in.notice("line %d begins with NUL bytes, which a crash or a rotation leaves where lines were; they are passed over", in.Passed+1)
+					in.notice(signNULBytes, in.Passed+1)
 					in.Text = bytes.TrimLeft(in.Text, "\x00")
 				}
 				cells, size, err = table.row(in.Text, in.Ended, cells)
@@ -252,7 +251,11 @@ func (in *Input) cutText(fields []revision.WireField, f *filler) (Cutter, error)
 			if lines > 1 || size > 0 && (err != nil || size == len(in.Text)) {
 				table.joins.note(in, in.Text[:size], cells, err, in.Passed)
 			}
-			repeats.note(in, size > 0 && table.repeated, size == 0 && !full)
+			if size > 0 && table.repeated {
+				repeats.add(in.Passed + 1)
+			} else if size == 0 && !full && (in.Ended || in.Idle) && repeats.due(in.Ended) {
+				in.notice(signRepeatedHeader, repeats.count, repeats.line)
+			}
 			if size > 0 && len(cells) == 0 && table.isEmptyRow(in.Text[:size]) {
 				if in.options.namesNull(nil) {
 					cells = append(cells, make([]cell, len(table.names))...)
@@ -262,7 +265,7 @@ func (in *Input) cutText(fields []revision.WireField, f *filler) (Cutter, error)
 			}
 			// Empty lines at the end of a file are no rows of one column.
 			if empty > 0 && size > 0 && (len(cells) > 0 || len(table.names) > 1) {
-				in.notice("line %d is the first row without any value, and such rows are left out; --null '' reads them as rows of nulls", empty)
+				in.notice(signEmptyRow, empty)
 				empty = -1
 			}
 			switch {
@@ -282,13 +285,12 @@ func (in *Input) cutText(fields []revision.WireField, f *filler) (Cutter, error)
 				sums.note(table, cells, in.Passed+1, len(in.Text)-size)
 				widths.note(in, table.surplus)
 				if table.shufflesHeader(cells) {
-					in.notice("line %d has the names of the header in another order; if tables were joined, the rows behind it are in the wrong columns, "+
-						"so give each file by its name", in.Passed+1)
+					in.notice(signShuffledHeader, in.Passed+1)
 				}
 				full = group.addRow(cells, size)
 				for i, column := range unread {
 					if len(cells[column].Text) > 0 {
-						in.notice("line %d is the first with a '%[2]s', which is left out; a flag that names '%[2]s' keeps it", in.Passed+1, table.names[column])
+						in.notice(signRareColumn, in.Passed+1, table.names[column])
 						unread = slices.Delete(unread, i, i+1)
 						break
 					}
@@ -315,21 +317,7 @@ func (w *widths) note(in *Input, surplus int) {
 		if w.told = true; surplus < w.surplus {
 			wider, other = other, wider
 		}
-		in.notice("line %d has more cells than line %d, and the last ones are empty; if a separator stands within one of its values, those behind it are in the wrong columns, and quotes around the value mend that", wider, other)
-	}
-}
-
-// repeatedHeaders counts the rows that are left out because they equal the header.
-type repeatedHeaders struct{ count, told, line int }
-
-// note counts a row if it repeats the header. When the text is used up it tells at the end, and once for a pipe that is silent.
-func (r *repeatedHeaders) note(in *Input, repeats, usedUp bool) {
-	if repeats {
-		r.count, r.line = r.count+1, cmp.Or(r.line, in.Passed+1)
-	}
-	if r.count > r.told && usedUp && (in.Ended || in.Idle && r.told == 0) {
-		r.told = r.count
-		in.notice("%d row(s) from line %d on repeat the header, and are left out", r.count, r.line)
+		in.notice(signSurplusCells, wider, other)
 	}
 }
 

@@ -22,7 +22,7 @@ type Times struct {
 	Year int
 
 	// doubt gets what a reading leaves open; it may be nil.
-	doubt func(string)
+	doubt func(guess, ...any)
 	// counted gets each number of a field whose unit is guessed; it may be nil.
 	counted func(field string, magnitude float64)
 }
@@ -48,7 +48,7 @@ func (t *Times) Literal(text string) (int64, bool) {
 	return (&Times{Zone: t.Zone}).spelled([]byte(text))
 }
 
-func (t *Times) tell(doubt string) {
+func (t *Times) tell(doubt guess) {
 	if t.doubt != nil {
 		t.doubt(doubt)
 	}
@@ -57,9 +57,9 @@ func (t *Times) tell(doubt string) {
 // tellChange tells of an instant that was made of a time in which the clocks of a zone are changed.
 func (t *Times) tellChange(zone *Zone, local, at int64) {
 	if zone.repeats(at) {
-		t.tell("it has times that the clocks of their zone show twice, and all are read as the earlier ones; only an offset, or an abbreviation such as CET, tells them apart")
+		t.tell(signTimesTwice)
 	} else if zone.skips(local, at) {
-		t.tell("it has times that the clocks of their zone skip, and they are moved forward by that gap; perhaps the zone is another")
+		t.tell(signSkippedTimes)
 	}
 }
 
@@ -67,7 +67,7 @@ func (t *Times) tellChange(zone *Zone, local, at int64) {
 func (t *Times) tellUnclear(written *stamp) bool {
 	unclear := written.unclear != nil && t.Zone == nil
 	if unclear { // a graph may declare the field sensitive
-		t.tell("a time ends in a word such as 'IST', which names no zone for certain; --zone names one, such as Europe/London")
+		t.tell(signUnclearZone)
 	}
 	return unclear
 }
@@ -80,7 +80,7 @@ func (t *Times) patterned(text []byte) (int64, bool) {
 	tomorrow := time.Now().AddDate(0, 0, 1)
 	for year := tomorrow.Year(); year > tomorrow.Year()-leapYearsApart; year-- {
 		if at, is := t.patternedIn(text, year); is && at <= tomorrow.UnixNano() {
-			t.tell("its times have no year, and each gets the latest in which it is not ahead; --year names one for all")
+			t.tell(signNoYear)
 			return at, true
 		}
 	}
@@ -120,10 +120,10 @@ func (t *Times) spelled(text []byte) (int64, bool) {
 // of returns the instant of a stamp; false if there is none, or DATETIME cannot hold it.
 func (t *Times) of(written *stamp) (int64, bool) {
 	if written.dotted && written.halved && written.day <= 12 && written.day != written.month {
-		t.tell("its dates with points are read with the day first, although AM and PM often go with the month first; --time-format names the order")
+		t.tell(signPointsAndHalves)
 	}
 	if written.spanned {
-		t.tell("it has times such as 08:00-09:00, whose second part is read as an offset from UTC; if they are spans of time, their ends must be cut off")
+		t.tell(signSpans)
 	}
 	local, exists := written.local()
 	zone := cmp.Or(written.place, t.Zone)
@@ -228,8 +228,8 @@ func digitStamp(digits int64) (stamp, bool) {
 	return t, exists && t.month >= 1 && t.month <= 12 && part(1e4) < 24 && part(100) < 60 && part(1) < 60
 }
 
-// CountNotice has the name of a field, and what DoubtfulCount says of it.
-const CountNotice = "the numbers of '%s' are read %s; --time-format names their unit (s, ms, us, ns) or their spelling, such as '%%Y%%m%%d%%H'"
+// CountNotice tells how the numbers of a field are read, as DoubtfulCount says it.
+func CountNotice(field, how string) string { return signDoubtfulCounts.with(field, how) }
 
 // counts is what is known of the numbers that a field of instants has had.
 type counts struct {
@@ -257,7 +257,7 @@ func (in *Input) tellCount(field string, magnitude float64) {
 			how = bySize
 		}
 		if c.settled = how != ""; c.settled {
-			in.notice(CountNotice, field, how)
+			in.notice(signDoubtfulCounts, field, how)
 		}
 	}
 }

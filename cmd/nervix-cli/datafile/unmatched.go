@@ -35,7 +35,7 @@ func (in *Input) tellUnmatched(fields []revision.WireField) map[string]bool {
 	})
 	for _, field := range fields {
 		if field.Optional && len(unread) > 0 && (!seen[field.Name] || csv.Find(unread, field.Name) >= 0) {
-			in.notice("records at its start have no member '%s', so that field is null there%s", field.Name, nearest(unread, field.Name))
+			in.notice(signFieldWithoutMember, field.Name, nearest(unread, field.Name))
 		}
 	}
 	return seen
@@ -64,7 +64,7 @@ func (in *Input) tellRespelled(cut Cutter, fields []revision.WireField, sampled 
 				return false
 			}
 			if field, is := read[plain(string(name))]; is {
-				in.notice("later records have a member %s, which is not read as '%s'", shown(name), field)
+				in.notice(signRespelledMember, shown(name), field)
 				delete(read, plain(field))
 			}
 			return false
@@ -93,7 +93,7 @@ func (in *Input) tellLacking() {
 	unread := slices.DeleteFunc(slices.Sorted(maps.Keys(in.members)), in.inference.named)
 	for _, c := range in.inference.Columns {
 		if len(in.members) > 0 && !in.members[c.Name] && !in.inFolder(c.Name) && in.inference.named(c.Name) {
-			in.notice("its first records have no member '%s', so the flags see null there%s", c.Name, nearest(unread, c.Name))
+			in.notice(signFlagWithoutMember, c.Name, nearest(unread, c.Name))
 		}
 	}
 }
@@ -113,9 +113,9 @@ func (in *Input) tellTwins(members []member) {
 		}
 		for _, m := range members {
 			if written == header[m.column] {
-				in.notice("column %d is headed %s too; that name reads column %d, and %s the other", other+1, shown([]byte(written)), m.column+1, csv.Latin(names[other]))
+				in.notice(signSameHeading, other+1, shown([]byte(written)), m.column+1, csv.Latin(names[other]))
 			} else if in.inference == nil && names[m.column] != m.field.Name && csv.Find(names[other:other+1], m.field.Name) == 0 {
-				in.notice("column %d is headed %s too, and is left out; '%s' reads column %d", other+1, shown([]byte(written)), m.field.Name, m.column+1)
+				in.notice(signAlikeHeading, other+1, shown([]byte(written)), m.field.Name, m.column+1)
 			}
 		}
 	}

@@ -3,7 +3,6 @@ package datafile
 import (
 	"bytes"
 	"cmp"
-	"fmt"
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
@@ -86,14 +85,10 @@ func (in *Input) noteVersion(m *member, value []byte) {
 		kept := bytes.Clone(value)
 		in.inOrder(func() {
 			if m.versions.note(kept, m.mark, at) && m.versions.found != nil {
-				in.tell(shortened(m.inferred.Name, m.versions.found))
+				in.tell(signVersions.with(m.inferred.Name, m.versions.found))
 			}
 		})
 	}
-}
-
-func shortened(column string, padded *place) string {
-	return fmt.Sprintf("'%s' is read as F64, which keeps no spelling, such as zeros at the end: %s; --type '%[1]s=STRING' keeps versions and codes apart, and --type '%[1]s=F64' confirms the numbers", column, padded)
 }
 
 // versionsOf returns those of the sample, to go on with, if a member makes floats of its cells by a guess; else nil.

@@ -154,7 +154,7 @@ func (s *Short) date(d *Drawn) error {
 		how = "in another unit than the name says"
 	}
 	if how != "" && !s.Formatted && !column.Instants {
-		d.remark(datafile.CountNotice, field.Name, how)
+		d.remark("%s", datafile.CountNotice(field.Name, how))
 	}
 	for _, other := range s.columns {
 		spelled := other.Type.Kind == datatype.KindString && (other.field == "zone" || other.field == "offset")

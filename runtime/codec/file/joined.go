@@ -3,7 +3,6 @@ package file
 import (
 	"bytes"
 	"encoding/binary"
-	"io"
 
 	"github.com/apache/arrow-go/v18/parquet/metadata"
 )
@@ -13,9 +12,9 @@ import (
 const arrowSeam, parquetSeam = "ARROW1ARROW1\x00\x00", "PAR1PAR1"
 
 // refuseJoined fails if a file has a seam behind an offset, with the length of a footer before it.
-func (s *Stream) refuseJoined(file io.ReaderAt, from int64, seam string) error {
+func (s *Stream) refuseJoined(file Seekable, from int64, seam string) error {
 	const lengthBytes = 4
-	piece := make([]byte, 1<<20)
+	piece := make([]byte, min(max(file.Size()-from, 0)+smallestFooter, 1<<20))
 	for start := from; ; start += int64(len(piece) - lengthBytes - len(seam)) {
 		size, err := file.ReadAt(piece, start)
 		for at := lengthBytes; at < size; at++ {
