@@ -5,5 +5,5 @@
 // Columns writes rows straight into typed buffers and wraps them as Arrow arrays when a batch is
 // complete; collections are built element by element. A row that is given up half-way leaves no
 // trace. View reads an Arrow array without an interface call per value. Of texts the package reads only the
-// single values that several formats spell alike. It knows no connector.
+// single values that several formats spell alike. It knows no connector. Package file finds the records of files.
 package codec

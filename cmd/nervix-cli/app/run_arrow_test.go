@@ -3,6 +3,7 @@ package app
 import (
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -202,4 +203,25 @@ func TestJSONAndEnumsOfParquetAreReadAtAnyDepth(t *testing.T) {
 	require.JSONEq(t, `{"s":{"doc":{"a":1},"kind":"ON","raw":"eA=="},"l":[[2]],"m":[{"key":"K","value":true}],"e":"OFF","b":"eA=="}`, out)
 	require.Equal(t, "a.parquet: 'b' has the type BSON of Parquet, which is read as the base64 of its bytes\n", errs)
 	d.gives(`{"s.doc.a":1}`, "", "a.parquet", "--fields", "s.doc.a")
+}
+
+func TestCodecsOfTablesReadFilesAsOnAServer(t *testing.T) {
+	const graph = `CREATE CLIENT disk TYPE FOLDER CONFIG {'path' = '/lake'};
+		CREATE INGESTOR past FROM FILES ON FOLDER disk LOCATION 'a' DECODE %s (id U8, ok BOOL) INTO kept %s;`
+	d := newDesk(t, map[string]string{
+		"plain.nspl":   fmt.Sprintf(graph, "PARQUET", ""),
+		"letters.nspl": fmt.Sprintf(graph, "PARQUET", "ON GENERAL ERROR SEND TO letters"),
+		"csv.nspl":     fmt.Sprintf(graph, "CSV", ""),
+		"a.csv":        "sep=,\nid,ok\n1,yes\n",
+	})
+	writeTyped(t, "a", typedColumn{"id", arrow.PrimitiveTypes.Int64, "[1,300,2]"}, typedColumn{"ok", arrow.BinaryTypes.String, `["yes","no","no"]`})
+	out, errs := d.ends(1, "", "run", "plain.nspl", "a.parquet")
+	require.Equal(t, `{"id":1,"ok":true}`+"\n"+`{"id":2,"ok":false}`+"\n", out)
+	require.Contains(t, errs, "a.parquet, line 2: error[field_type]: field 'id'")
+	out, _ = d.ends(0, "", "run", "letters.nspl", "a.parquet", "--out", "letters", "--out", "kept=kept.csv")
+	require.Contains(t, out, `{\"id\":300,\"ok\":\"no\"}`)
+	d.gives(`{"id":1,"ok":true}`, `{"id":1,"ok":true}`, "plain.nspl")
+	d.gives(`{"id":1,"ok":true}`, "", "csv.nspl", "a.csv")
+	_, errs = d.ends(2, "", "run", "plain.nspl", "a.csv")
+	require.Contains(t, errs, "decodes PARQUET, and this is csv")
 }

@@ -243,7 +243,8 @@ func TestDamagedParquetCostsAServerNoPanicAndLittleMemory(t *testing.T) {
 	for at := 0; at < len(whole); at += effort.Times(5, 1) {
 		for _, damage := range []string{"\x00", "\x7f", "\xfc\xff\xff\xff\x07", "\xfc\xff\xff\xff\x1f"} {
 			runtime.ReadMemStats(&before)
-			if _, err := servePeople(t, parquetCodec, whole[:at]+damage+whole[min(at+len(damage), len(whole)):]); err != nil {
+			records, err := servePeople(t, parquetCodec, whole[:at]+damage+whole[min(at+len(damage), len(whole)):])
+			if err != nil || len(records) < 2 {
 				require.ErrorIs(t, err, failure.CodeDamagedFile, at)
 			}
 			runtime.ReadMemStats(&after)

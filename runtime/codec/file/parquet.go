@@ -129,6 +129,7 @@ func (s *Stream) openParquet(from Seekable, served bool) (*Table, error) {
 			step = min(step, max(1, servedBytes/max(1, group.TotalByteSize()/group.NumRows())))
 		}
 	}
+	t.rows = max(t.rows, meta.GetNumRows())
 	if served {
 		properties.BufferSize = max(properties.BufferSize, int64(min(columnBytes, servedBytes/max(1, meta.Schema.NumColumns()))))
 	}

@@ -46,6 +46,9 @@ func (r *Reader) openParquet(packed bool) (func() (Group, error), error) {
 		from = io.NewSectionReader(bytes.NewReader(whole), 0, int64(len(whole)))
 	}
 	table, err := s.openParquet(from, true)
+	if err == io.EOF { // which would pass for a file without rows
+		err = io.ErrUnexpectedEOF
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -31,7 +31,7 @@ type Table struct {
 
 	// next returns the next batch, or io.EOF.
 	next func() (Batch, error)
-	// readers are those of Parquet, with nil for the columns that nobody wants, and rows counts those of its row groups.
+	// readers are those of Parquet, with nil for the columns that nobody wants, and rows is what its footer counts.
 	readers []*pqarrow.ColumnReader
 	rows    int64
 	// declared holds the types of the columns that the Arrow module reads as others with the same layout.
