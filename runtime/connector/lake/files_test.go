@@ -91,7 +91,7 @@ func TestMatch(t *testing.T) {
 func TestAListingHasManyPagesAndASaveOnlyChanges(t *testing.T) {
 	for _, system := range stores {
 		t.Run(system, func(t *testing.T) {
-			r, names := newReading(t, system), numbered("f", effort.Times(1100, 5000))
+			r, names := newReading(t, system), numbered("f", effort.Times(250, 5000))
 			for _, name := range names {
 				r.put(name, name)
 			}
@@ -216,6 +216,7 @@ func TestAnOlderBackupGivesOtherRecordsOtherOffsets(t *testing.T) {
 func TestAFailedRequestIsRepeatedAndAReplacedObjectIsReadAnew(t *testing.T) {
 	for system := range buckets {
 		t.Run(system, func(t *testing.T) {
+			t.Parallel()
 			r, long := newReading(t, system), strings.Repeat("x", 3<<20)
 			r.put("a", "first version")
 			var requests atomic.Int32

@@ -49,7 +49,7 @@ func TestAnArchiveAndALiveTopicThroughKills(t *testing.T) {
 
 	// The rows of the archive are also posted one by one. That lets the kills come while the files are read.
 	s.execute("CREATE DOMAIN d;", "BEGIN;"+clients+fmt.Sprintf(`CREATE CLIENT sink TYPE HTTP CONFIG {'endpoint' = '%s'};
-		CREATE INGESTOR past FROM FILES ON FOLDER disk LOCATION 'rows' MODE ACK PARALLEL MAX 20 DECODE PARQUET %s TIMESTAMP AT ts INTO given INTO read;
+		CREATE INGESTOR past FROM FILES ON FOLDER disk LOCATION 'rows' MODE ACK PARALLEL MAX 20 ON QUIESCE SUSPEND DECODE PARQUET %s TIMESTAMP AT ts INTO given INTO read;
 		CREATE INGESTOR live FROM KAFKA log TOPIC rows OFFSET BY DOMAIN DECODE JSON %[2]s TIMESTAMP AT ts FILTER WHERE id >= %d TO given INHERIT ALL;
 		CREATE WINDOW PROCESSOR hourly FROM given WIDTH 1h ALIGNED GROUP BY k
 			INTO hourly SET since = window_start(), rows = count(*), ids = sum(id), most = max(m);

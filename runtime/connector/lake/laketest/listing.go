@@ -14,8 +14,8 @@ import (
 	"unicode"
 )
 
-// pageSize is the most objects of one answer of S3 and GCS.
-const pageSize = 1000
+// pageSize is the most objects of one answer. Real stores give up to 1,000 or 5,000.
+const pageSize = 100
 
 // Set stores a new version of an object. Nil deletes it.
 func (c *Cloud) Set(key string, content []byte) {
