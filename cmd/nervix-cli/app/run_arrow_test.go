@@ -207,6 +207,7 @@ func TestJSONAndEnumsOfParquetAreReadAtAnyDepth(t *testing.T) {
 
 func TestCodecsOfTablesReadFilesAsOnAServer(t *testing.T) {
 	const graph = `CREATE CLIENT disk TYPE FOLDER CONFIG {'path' = '/lake'};
+		CREATE RELAY letters (payload STRING);
 		CREATE INGESTOR past FROM FILES ON FOLDER disk LOCATION 'a' DECODE %s (id U8, ok BOOL) INTO kept %s;`
 	d := newDesk(t, map[string]string{
 		"plain.nspl":   fmt.Sprintf(graph, "PARQUET", ""),
