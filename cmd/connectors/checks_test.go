@@ -128,8 +128,9 @@ func TestEveryRunningConnectorJudgesItsClientBeforehand(t *testing.T) {
 			require.Empty(t, said(u.with("tls_ca_file", "/is/on/the/server")), "%s read a file", name)
 		}
 	}
+	ofFiles := map[string]bool{"FILES": true, "ICEBERG": true, "PARQUET": true, "LINES": true} // their clients need no address; see lake_test.go
 	for name, judge := range Checks().Sources {
-		if judge != nil {
+		if judge != nil && !ofFiles[name] {
 			conform(name, sources[name])
 		}
 	}
@@ -138,7 +139,6 @@ func TestEveryRunningConnectorJudgesItsClientBeforehand(t *testing.T) {
 		asking.step = "CREATE JOIN x FROM r WITH " + target + " DECODE USING s ON MISSING DROP TO other INHERIT ALL;"
 		conform("the lookup in "+name, asking)
 	}
-	ofFiles := map[string]bool{"ICEBERG": true, "PARQUET": true, "LINES": true} // their clients need no address; see lake_test.go
 	for name, judge := range Checks().Sinks {
 		if judge != nil && !ofFiles[name] {
 			conform(name, sinks[name])
