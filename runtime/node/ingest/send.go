@@ -70,7 +70,7 @@ func (sourcePlace) VisitPulsarSource(s *revision.PulsarSource) string     { retu
 
 func (sourcePlace) VisitJetStreamSource(s *revision.JetStreamSource) string     { return s.Stream }
 func (sourcePlace) VisitRedisStreamSource(s *revision.RedisStreamSource) string { return s.Stream }
-func (sourcePlace) VisitFileSource(s *revision.FileSource) string { return s.Location }
+func (sourcePlace) VisitFileSource(s *revision.FileSource) string               { return s.Location }
 
 func (sourcePlace) VisitPostgresSource(s *revision.PostgresSource) string { return s.Publication }
 

@@ -3,6 +3,7 @@ package scenario
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"fmt"
 	"io"
 	"net/http"
@@ -82,6 +83,14 @@ var feeds = map[string]func(plant) feed{
 			send: func(rows []string) error { return q.Send("", rows...) },
 		}
 	},
+	"FILES": func(p plant) feed {
+		folder := filepath.Join(p.flags[slices.Index(p.flags, "--source-folders")+1], "in")
+		require.NoError(p.t, os.Mkdir(folder, 0o700))
+		return feed{
+			declared: "CREATE CLIENT source TYPE FOLDER CONFIG {'path' = '" + folder + "'};", from: "FILES ON FOLDER source LOCATION ''",
+			send: func(rows []string) error { return dropFile(folder, rows) },
+		}
+	},
 	"ENDPOINT": func(p plant) feed {
 		return feed{from: "ENDPOINT '/rows'", waits: true, send: func(rows []string) error {
 			answer, err := (&localcluster.Node{HTTP: p.intake}).Post(p.t.Context(), "/rows", []byte(strings.Join(rows, strings.Repeat(" ", 100)+"\n"))) // in many pieces
@@ -103,6 +112,15 @@ var feeds = map[string]func(plant) feed{
 			return nil
 		}}
 	},
+}
+
+// dropFile writes a new file of lines, which no listing sees before it is whole.
+func dropFile(folder string, rows []string) error {
+	hidden := filepath.Join(folder, ".next")
+	if err := os.WriteFile(hidden, []byte(strings.Join(rows, "\n")), 0o600); err != nil {
+		return err
+	}
+	return os.Rename(hidden, filepath.Join(folder, rand.Text()+".jsonl"))
 }
 
 func kafkaFeed(log *countingBrokers, mode string) feed {
@@ -154,7 +172,7 @@ type pairing struct {
 
 func startPairing(t *testing.T, source func(plant) feed) pairing {
 	folder := t.TempDir()
-	p := pairing{plant: plant{begun(t, "--sink-folders", folder), t}, folder: folder}
+	p := pairing{plant: plant{begun(t, "--sink-folders", folder, "--source-folders", t.TempDir()), t}, folder: folder}
 	p.feed = source(p.plant)
 	decode := " DECODE JSON (id I64)"
 	if strings.HasPrefix(p.from, "CLIENT") {
