@@ -213,6 +213,7 @@ func TestCodecsOfTablesReadFilesAsOnAServer(t *testing.T) {
 		"plain.nspl":   fmt.Sprintf(graph, "PARQUET", ""),
 		"letters.nspl": fmt.Sprintf(graph, "PARQUET", "ON GENERAL ERROR SEND TO letters"),
 		"csv.nspl":     fmt.Sprintf(graph, "CSV", ""),
+		"json.nspl":    fmt.Sprintf(graph, "JSON", ""),
 		"a.csv":        "sep=,\nid,ok\n1,yes\n",
 	})
 	writeTyped(t, "a", typedColumn{"id", arrow.PrimitiveTypes.Int64, "[1,300,2]"}, typedColumn{"ok", arrow.BinaryTypes.String, `["yes","no","no"]`})
@@ -223,6 +224,7 @@ func TestCodecsOfTablesReadFilesAsOnAServer(t *testing.T) {
 	require.Contains(t, out, `{\"id\":300,\"ok\":\"no\"}`)
 	d.gives(`{"id":1,"ok":true}`, `{"id":1,"ok":true}`, "plain.nspl")
 	d.gives(`{"id":1,"ok":true}`, "", "csv.nspl", "a.csv")
+	d.gives(`{"id":1,"ok":true}`, "", "json.nspl", "a.csv")
 	_, errs = d.ends(2, "", "run", "plain.nspl", "a.csv")
 	require.Contains(t, errs, "decodes PARQUET, and this is csv")
 }

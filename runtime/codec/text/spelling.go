@@ -3,11 +3,13 @@ package text
 import (
 	"bytes"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"github.com/go-json-experiment/json/jsontext"
 
 	"nervix/generated/revision"
+	"nervix/runtime/codec"
 	"nervix/runtime/text/instant"
 )
 
@@ -32,8 +34,8 @@ func AppendJSON(to []byte, field *revision.WireField, text []byte, instants Inst
 			return AppendString(to, infinity)
 		}
 	case revision.WireTypeBoolean:
-		if truth, is := Truth(text); is {
-			return append(to, truth...)
+		if truth, is := codec.ParseBool(text); is {
+			return strconv.AppendBool(to, truth)
 		}
 	case revision.WireTypeArray, revision.WireTypeObject:
 		if jsontext.Value(text).IsValid() {
