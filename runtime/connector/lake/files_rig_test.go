@@ -20,7 +20,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
-	"nervix/runtime/connector/files"
+	"nervix/runtime/connector/lake/files"
 	"nervix/runtime/connector/lake/laketest"
 	"nervix/runtime/connector/table/tabletest"
 	"nervix/runtime/store/nodestate"

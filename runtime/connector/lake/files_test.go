@@ -21,7 +21,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
-	"nervix/runtime/connector/files"
+	"nervix/runtime/connector/lake/files"
 	"nervix/runtime/connector/lake/laketest"
 	"nervix/runtime/watermark"
 	"nervix/tools/harness/effort"
