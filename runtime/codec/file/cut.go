@@ -23,11 +23,14 @@ type Piece struct {
 type Cutter func() (Piece, error)
 
 // Single returns the payloads with each line as a record of its own.
-func (p *Piece) Single() connector.Payloads {
+func (p *Piece) Single() connector.Payloads { return p.singleIn(new(Collector)) }
+
+// singleIn is Single with the memory of a collector.
+func (p *Piece) singleIn(group *Collector) connector.Payloads {
 	if p.Lines == nil {
 		return p.Payloads
 	}
-	var group Collector
+	group.Reset()
 	start := connector.Start{Lines: p.Piece.LinesBefore}
 	for line := range bytes.Lines(p.Lines) {
 		if len(bytes.TrimSpace(charset.TrimMark(line))) > 0 {

@@ -186,6 +186,7 @@ func (r *Reader) open() (func() (Group, error), error) {
 		}
 	}
 	var rest connector.Payloads
+	var lines Collector
 	return func() (Group, error) {
 		if len(rest.Records) == 0 {
 			piece, err := cut()
@@ -195,7 +196,7 @@ func (r *Reader) open() (func() (Group, error), error) {
 			if len(piece.Refused) > 0 {
 				return Group{}, piece.Refused[0]
 			}
-			rest = piece.Single()
+			rest = piece.singleIn(&lines)
 		}
 		size := min(len(rest.Records), PieceRecords)
 		group := r.undecoded(rest.Records[:size], rest.Piece.Starts[:size], 0)

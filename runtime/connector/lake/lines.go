@@ -64,6 +64,9 @@ func (*lines) sift(part *connector.Part) {
 
 func (l *lines) encode(ctx context.Context, rows *group) ([]byte, error) {
 	var content bytes.Buffer
+	if _, plain := l.packer.(*unpacked); plain {
+		content.Grow(linesSize(rows))
+	}
 	l.packer.Reset(&content)
 	defer l.packer.Reset(nil)
 	l.buffer.Reset(l.packer)
@@ -78,4 +81,14 @@ func (l *lines) encode(ctx context.Context, rows *group) ([]byte, error) {
 	}
 	err := errors.Join(l.buffer.Flush(), l.packer.Close())
 	return content.Bytes(), err
+}
+
+// linesSize returns the most bytes that the lines of a file have.
+func linesSize(rows *group) (size int) {
+	for _, piece := range rows.pieces {
+		for _, row := range piece.rows {
+			size += len(piece.part.Record(row)) + 1
+		}
+	}
+	return size
 }
