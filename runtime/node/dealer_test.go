@@ -3,6 +3,8 @@ package node
 import (
 	"slices"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/stretchr/testify/require"
@@ -73,6 +75,22 @@ func TestHeirsGetTheirRowsOfAResultUnderTheSameOffsets(t *testing.T) {
 		slices.Sort(owed)
 		require.Equal(t, result(rows).Integers(0), owed)
 	}
+}
+
+func TestACopyOfAStoreGivesNoOffsetOfItsOriginal(t *testing.T) {
+	synctest.Test(t, func(*testing.T) {
+		load := func() int64 {
+			results := outbox.New()
+			restoring := results.Restore()
+			restoring.Add(integers("outbox", nodestate.IntegerSchema("log", "next"), 7, 1000))
+			restoring.Finish(false, false)
+			return results.End()
+		}
+		const resultsInASecond = 100_000_000
+		original := load()
+		time.Sleep(time.Second)
+		require.Greater(t, load(), original+resultsInASecond)
+	})
 }
 
 func TestAChainWhoseKeysCannotBeReadIsDamaged(t *testing.T) {

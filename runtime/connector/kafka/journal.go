@@ -28,8 +28,10 @@ const (
 // It is a whole form and the changes behind it, cut into entries. The key of an entry is the prefix and its number. A new
 // whole form begins at 0 again, so compaction removes what it replaces, and a reader needs nothing before the last entry 0.
 type journal struct {
-	topic, prefix string
-	options       []kgo.Opt // of a reader
+	topic string
+	// prefix names the emitter and its target, so that another target gets every row.
+	prefix  string
+	options []kgo.Opt // of a reader
 	// entries counts those since the last whole form began. room is the bytes of changes that may still follow it.
 	entries, room int
 }

@@ -55,7 +55,7 @@ func (p *producer) transact(topic string, further []kgo.Opt) error {
 	}
 	digest := sha256.Sum256([]byte(owner))
 	id := fmt.Sprintf("nervix-%x", digest[:12])
-	p.once = &transactions{producer: p, written: p.config.Written, journal: journal{topic: topic, prefix: id + "/", options: append(reading, further...)}}
+	p.once = &transactions{producer: p, written: p.config.Written, journal: journal{topic: topic, prefix: id + "/" + p.topic + "/", options: append(reading, further...)}}
 	chosen := partitioners[strings.ToLower(valuesOf(connector.SettingsOf(p.config.Client))["partitioner"])]
 	// Nothing is confirmed before the commit, so there is no window. The positions need room beside a full round.
 	p.window, p.size = math.MaxInt32, math.MaxInt32

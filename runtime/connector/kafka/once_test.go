@@ -28,10 +28,11 @@ type exact struct {
 	t       *testing.T
 	cluster *kfake.Cluster
 	log     *ack.Log
+	target  string
 }
 
 func newExact(t *testing.T) *exact {
-	x := &exact{t, broker(t, topic(1), kfake.SeedTopics(3, "positions")), &ack.Log{ID: 7}}
+	x := &exact{t, broker(t, topic(1), kfake.SeedTopics(3, "positions")), &ack.Log{ID: 7}, "t"}
 	x.log.Open(0)
 	return x
 }
@@ -39,7 +40,7 @@ func newExact(t *testing.T) *exact {
 // open returns the sink of a new process. Without an owner it is that of a name.
 func (x *exact) open(emitter string, o connector.Ownership, settings ...string) connector.Sink {
 	sink, err := System().OpenSink(x.t.Context(), connector.SinkConfig{
-		Domain: "d", Emitter: emitter, Client: client(address(x.cluster), settings...), Sink: &revision.KafkaSink{Topic: "t", Positions: "positions"},
+		Domain: "d", Emitter: emitter, Client: client(address(x.cluster), settings...), Sink: &revision.KafkaSink{Topic: x.target, Positions: "positions"},
 		Delivery: acknowledged(revision.AckModeParallel, 10), Written: &dedup.Positions{}, Ownership: o,
 	})
 	require.NoError(x.t, err)
@@ -187,7 +188,7 @@ func TestARefusedRecordTakesNoOtherWithItAndDoublesNone(t *testing.T) {
 	for name, settings := range map[string][]string{"by the broker": nil, "by the client": {"message.max.bytes", "20000"}} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			x := &exact{t, broker(t, kfake.SeedTopics(1, "positions")), &ack.Log{ID: 7}}
+			x := &exact{t, broker(t, kfake.SeedTopics(1, "positions")), &ack.Log{ID: 7}, "t"}
 			_, err := kadm.NewClient(admin(t, address(x.cluster))).CreateTopic(t.Context(), 1, 1, map[string]*string{"max.message.bytes": new("20000")}, "t")
 			require.NoError(t, err)
 			rows := x.rows(0, 12)
@@ -222,6 +223,14 @@ func TestASourceThatWasSetBackIsWrittenAgain(t *testing.T) {
 	x.write(x.open("e", nil), x.rows(2, 7))
 	x.write(x.open("e", nil), x.rows(2, 8))
 	x.holds(numbers(0, 6), numbers(2, 8))
+}
+
+func TestAnotherTargetGetsEveryRow(t *testing.T) {
+	x := &exact{t, broker(t, kfake.SeedTopics(1, "t", "former", "positions")), &ack.Log{ID: 7}, "former"}
+	x.write(x.open("e", nil), x.rows(0, 4))
+	x.target = "t"
+	x.write(x.open("e", nil), x.rows(0, 4))
+	x.holds(numbers(0, 4))
 }
 
 // The source commits nothing, and each row takes a word, as those of a Redis stream do.
@@ -272,7 +281,7 @@ func TestAStartWaitsForTheTransactionOfAnotherEmitter(t *testing.T) {
 }
 
 func TestTheTopicOfThePositionsIsNeverMade(t *testing.T) {
-	x := &exact{t, broker(t, topic(1), kfake.AllowAutoTopicCreation()), &ack.Log{ID: 7}}
+	x := &exact{t, broker(t, topic(1), kfake.AllowAutoTopicCreation()), &ack.Log{ID: 7}, "t"}
 	sink := x.open("e", nil)
 	require.ErrorContains(t, sink.(connector.ConnectingSink).Connect(t.Context()), "topic 'positions' does not exist")
 	require.ErrorContains(t, send(sink, x.rows(0, 1))[0], "topic 'positions' does not exist")

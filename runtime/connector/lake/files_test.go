@@ -199,6 +199,27 @@ func TestAFileThatChangesWhileItIsOpenIsAGap(t *testing.T) {
 	}
 }
 
+func TestAnOpenFileOutlastsAMissingMount(t *testing.T) {
+	inFolder(t, func(t *testing.T, r *reading) {
+		r.graph.Outcome = func(record string, before int) (<-chan struct{}, error) {
+			return map[bool]chan struct{}{true: make(chan struct{})}[record == "2" && before == 0], nil
+		}
+		r.put("a", "1", "2", "3")
+		stop := r.start()
+		pass(time.Second)
+		stop()
+		require.NoError(t, os.Rename(r.path(""), r.path("../away")))
+		stop = r.start()
+		pass(time.Minute)
+		require.ErrorContains(t, r.graph.State(), "mount the folder again")
+		stop()
+		require.NoError(t, os.Rename(r.path("../away"), r.path("")))
+		r.once()
+		require.ElementsMatch(t, []string{"1", "2", "3"}, r.graph.Counted())
+		require.Empty(t, r.heard.Gaps())
+	})
+}
+
 func TestAnOlderBackupGivesOtherRecordsOtherOffsets(t *testing.T) {
 	r := newReading(t, "FOLDER")
 	r.put("a", "a")

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 	"strings"
+	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -185,6 +186,11 @@ func (c *Restoring) Finish(wentBack, inherited bool) {
 			o.add(r)
 			o.again = append(o.again, r)
 		}
+	}
+	// Nothing marks a store that was put back from a copy of its folder. Sinks have seen the offsets that followed the copy,
+	// but no outbox numbers more than a row in each nanosecond.
+	if o.next > 0 {
+		o.next = max(o.next, time.Now().UnixNano())
 	}
 	o.Commit(o.oldest())
 }

@@ -49,6 +49,8 @@ type openFile struct {
 	sent int64
 	// ended tells that no further one will come, and lost that this is because the version is gone.
 	ended, lost bool
+	// untouched tells that it was begun in this process, and no record has been delivered yet.
+	untouched bool
 }
 
 func (f *openFile) object() storage.Object {
@@ -169,7 +171,7 @@ func appendEntry(to []byte, d digest, absent int64) []byte {
 
 // begin gives a file its offsets. All files before it have ended.
 func (l *ledger) begin(object storage.Object) *openFile {
-	f := &openFile{digest: digestOf(object.Name, object.Version), OpenFile: checkpoint.OpenFile{
+	f := &openFile{digest: digestOf(object.Name, object.Version), untouched: true, OpenFile: checkpoint.OpenFile{
 		Name: object.Name, Version: object.Version, Size: object.Size, First: max(l.next, time.Now().UnixNano()),
 	}}
 	l.open, l.changed = append(l.open, f), true

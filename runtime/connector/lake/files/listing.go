@@ -66,8 +66,8 @@ func (s *source) list(ctx context.Context) (*found, error) {
 		now.Found()
 	}
 	warning := ""
-	if !matched && s.plan.Every == 0 && len(l.finished) == 0 {
-		warning = "no file was found; check LOCATION and MATCH, whose * does not cross a slash"
+	if !matched && s.plan.Every == 0 {
+		warning = "no file was found; check LOCATION, the mount of a folder, and MATCH, whose * does not cross a slash"
 	}
 	s.config.Notices.Warn("location", warning)
 	return now, nil

@@ -70,8 +70,7 @@ func (s *source) read(ctx context.Context, f *openFile) error {
 		case damaged:
 			err = s.deliver(ctx, f, file.Group{Records: [][]byte{nil}, Starts: []connector.Start{{}}, Lines: []int64{0}}, damage)
 		case errors.Is(err, storage.ErrChanged):
-			f.lost, err = true, nil
-			s.ledger.pass(f.First + f.sent)
+			err = s.lose(ctx, f)
 		case err == io.EOF:
 			err = nil
 		}
@@ -80,6 +79,23 @@ func (s *source) read(ctx context.Context, f *openFile) error {
 		}
 		return err
 	}
+}
+
+// lose gives up a version that is gone. It fails instead while the whole folder is empty, as that of a missing mount is:
+// the version would come back as a new file, and the records that were delivered would count twice.
+func (s *source) lose(ctx context.Context, f *openFile) error {
+	if s.local && !f.untouched {
+		empty := true
+		if err := s.store.List(ctx, s.below, func(storage.Object) { empty = false }); err != nil {
+			return err
+		}
+		if empty {
+			return failure.Safe(errors.New("file '" + f.Name + "' was partly read, and the location is empty now; mount the folder again, or put any file into it to go on without the rest"))
+		}
+	}
+	f.lost = true
+	s.ledger.pass(f.First + f.sent)
+	return nil
 }
 
 // deliver admits the next records of a file, as the window of MODE lets it.
@@ -105,6 +121,7 @@ func (s *source) deliver(ctx context.Context, f *openFile, group file.Group, dam
 		} else {
 			payloads.Records, part.Starts = group.Records[:count], group.Starts[:count]
 		}
+		f.untouched = false
 		attempt, err := s.admission.Admit(ctx, payloads)
 		if held, is := errors.AsType[*connector.Held](err); is {
 			if err = s.drain(ctx); err == nil {
