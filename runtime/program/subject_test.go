@@ -219,6 +219,7 @@ var elsewhere = map[function.ID]string{
 	function.ParseJSON:       "BenchmarkDocuments",
 	function.JSONText:        "BenchmarkDocuments",
 	function.WriteHeader:     "BenchmarkHeaderWrites",
+	function.RowID:           "BenchmarkRowIDs of package emit",
 	function.WriteKey:        "BenchmarkAttributeWrites",
 	function.WriteKeyBase64:  "BenchmarkAttributeWrites",
 	function.WriteTimestamp:  "BenchmarkAttributeWrites",

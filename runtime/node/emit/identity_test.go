@@ -50,3 +50,13 @@ func TestIDsCostNoAllocationForARow(t *testing.T) {
 	}
 	require.Equal(t, allocations(10), allocations(1000))
 }
+
+func BenchmarkRowIDs(b *testing.B) {
+	const rows = 1024
+	root, log := ack.NewRoot(rows, nil), &ack.Log{ID: 1}
+	root.Locate(func(record int) (*ack.Log, int64) { return log, int64(record) })
+	b.ReportAllocs()
+	for acks := ack.Records(root); b.Loop(); {
+		rowIDs(1, acks, rows)
+	}
+}
