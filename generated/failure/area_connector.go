@@ -2363,7 +2363,7 @@ func (f *DamagedFile) Class() Class {
 
 // Hint advises what to do.
 func (f *DamagedFile) Hint() string {
-	return "mend or replace it; the new version is then read from its beginning"
+	return "mend or replace it, and the new version is read from its beginning; after a change of the codec, REWIND INGESTOR reads all files again"
 }
 
 // Fields lists the non-sensitive subject fields.

@@ -2097,7 +2097,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassRow,
 			Code:    CodeDamagedFile,
-			Hint:    "mend or replace it; the new version is then read from its beginning",
+			Hint:    "mend or replace it, and the new version is read from its beginning; after a change of the codec, REWIND INGESTOR reads all files again",
 			Meaning: "A file of FROM FILES is damaged, or is not what the codec reads. It counts as finished.",
 			Message: "file '{Path}' cannot be read beyond its first {Records} records",
 			Name:    "DamagedFile",

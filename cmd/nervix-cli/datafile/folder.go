@@ -1,17 +1,15 @@
 package datafile
 
 import (
-	"net/url"
-	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"nervix/generated/revision"
+	"nervix/runtime/codec/file"
 	textcodec "nervix/runtime/codec/text"
 )
 
-// folder is a part of a path such as country=de, under which Hive and Spark keep the rows with that value.
+// folder is a file.Folder that gives the rows a further column.
 type folder struct {
 	name string
 	// value is empty for null.
@@ -20,22 +18,12 @@ type folder struct {
 	inference *Inference
 }
 
-var folderName = regexp.MustCompile(`^([\pL_][\pL\d_]*)=(.*)$`)
-
 // foldersOf returns those of a path whose column the file has not.
 func foldersOf(path string, has func(name string) bool) (found []folder) {
-	for part := range strings.SplitSeq(filepath.ToSlash(filepath.Dir(path)), "/") {
-		parts := folderName.FindStringSubmatch(part)
-		if parts == nil || has(parts[1]) {
-			continue
+	for _, f := range file.FoldersOf(path) {
+		if !has(f.Name) {
+			found = append(found, folder{name: f.Name, value: f.Value})
 		}
-		value, err := url.PathUnescape(parts[2])
-		if err != nil {
-			value = parts[2]
-		} else if parts[2] == "__HIVE_DEFAULT_PARTITION__" {
-			value = ""
-		}
-		found = append(slices.DeleteFunc(found, func(outer folder) bool { return outer.name == parts[1] }), folder{name: parts[1], value: value})
 	}
 	return found
 }

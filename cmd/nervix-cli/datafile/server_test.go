@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -38,12 +39,16 @@ var (
 )
 
 // serve returns the line and the values of each record, or its failure.
-func serve(t *testing.T, of *revision.Codec, schema *revision.Schema, from file.Content, size int, objects bool) (records []string, _ error) {
+func serve(t *testing.T, of *revision.Codec, schema *revision.Schema, from file.Content, size int, objects bool) ([]string, error) {
+	return serveAt(t, "a", of, schema, from, size, objects)
+}
+
+func serveAt(t *testing.T, path string, of *revision.Codec, schema *revision.Schema, from file.Content, size int, objects bool) (records []string, _ error) {
 	files, err := file.NewFormat(of, schema)
 	require.NoError(t, err)
 	decoder, err := format.Decoder(of, schema, content.Files{})
 	require.NoError(t, err)
-	reader := files.Open("a", int64(size), from)
+	reader := files.Open(path, int64(size), from)
 	reader.Objects = objects
 	add := func(line int64, columns []arrow.Array, row int) {
 		record := fmt.Sprint(line, ":")
@@ -205,6 +210,20 @@ func TestParquetGivesItsFieldsTheSameValuesAsColumnsAndAsPayloads(t *testing.T) 
 			`1: 1970-01-02T00:00:00Z 1970-01-01T00:01:00Z -1230 {"k":1} NaN 7 [1,2] true (null)`, "2:" + strings.Repeat(" (null)", len(schema.Fields)),
 		}, records)
 	}
+}
+
+func TestAFolderGivesTheFieldThatItsFilesLack(t *testing.T) {
+	schema := &revision.Schema{Fields: append(slices.Clone(people.Fields), revision.Field{Name: "year", Type: integer, Nullable: true}, revision.Field{Name: "sky", Type: text, Nullable: true})}
+	saved := parquetOf(t, `{"ID":1,"name":"a"},{"ID":2}`, peopleFields...)
+	for path, values := range map[string]string{"name=b/year=2026/Sky=a%2Fb/0": "2026 a/b", "year=NULL/sky=%4EULL/0": "(null) NULL", "sky=__HIVE_DEFAULT_PARTITION__/0": "(null) (null)"} {
+		for _, objects := range []bool{false, true} {
+			records, err := serveAt(t, path, parquetCodec, schema, strings.NewReader(saved), len(saved), objects)
+			require.NoError(t, err)
+			require.Equal(t, []string{"1: 1 a " + values, "2: 2 (null) " + values}, records)
+		}
+	}
+	_, err := serveAt(t, "sky=rain/0", csvCodec, schema, strings.NewReader("id\n1\n"), 5, false)
+	require.ErrorContains(t, err, "SET it from metadata.path")
 }
 
 // failing is a store that gives up at an offset.

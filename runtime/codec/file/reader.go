@@ -167,7 +167,7 @@ func (r *Reader) open() (func() (Group, error), error) {
 	case charset.Marked(s.Text):
 		s.From, s.Text, s.Ended = charset.Reader(s.Rest()), nil, false
 	case charset.Wide(s.Text), begins(s.Text, "PK\x03\x04"):
-		return nil, s.Unusable("it is binary, such as a workbook, or UTF-16 without a byte order mark; save it as UTF-8 text")
+		return nil, s.Unusable("it is binary, such as a workbook or a zip archive, or UTF-16 without a byte order mark; save it as UTF-8 text")
 	}
 	if err := s.More(0); err != nil {
 		return nil, err

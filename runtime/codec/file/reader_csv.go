@@ -15,8 +15,14 @@ import (
 // openCSV returns the groups of a table: as columns, and from a row that does not fit as payloads.
 func (r *Reader) openCSV(wire *revision.TextWire) (func() (Group, error), error) {
 	rows, table := r.stream.csvRows(wire), r.format.decoder.Another().(*textcodec.Table)
-	if err := rows.check(table); err != nil {
-		return nil, err
+	unfit := rows.check(table)
+	for _, field := range r.format.schema.Fields {
+		if _, inFolder := r.stream.folderOf(field.Name); inFolder && rows.header != nil && table.Header() != nil && csv.Find(table.Header(), field.Name) < 0 {
+			return nil, r.stream.Unusable("only the name of its folder has field '" + field.Name + "'; leave the field out of the codec, and SET it from metadata.path")
+		}
+	}
+	if unfit != nil {
+		return nil, unfit
 	}
 	return func() (Group, error) {
 		row, err := rows.await()

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
@@ -20,6 +22,8 @@ type parquetRows struct {
 	table *Table
 	// fields are those that have a column, and columns has it for each of them.
 	fields, columns []int
+	// constants are the fields whose value stands in the name of a folder.
+	constants map[int]string
 	next            func() ([]arrow.Array, int, error)
 	// values holds the next rows of those columns, of which most are converted at a time.
 	values     []arrow.Array
@@ -52,12 +56,15 @@ func (r *Reader) openParquet(packed bool) (func() (Group, error), error) {
 	if err != nil {
 		return nil, err
 	}
-	p, names := &parquetRows{Reader: r, table: table, most: r.format.rows}, table.Header()
+	p, names := &parquetRows{Reader: r, table: table, most: r.format.rows, constants: map[int]string{}}, table.Header()
 	for i, field := range r.format.fields {
 		p.decoders = append(p.decoders, r.format.single[i].Another())
+		folder, inFolder := s.folderOf(field.Name)
 		switch column := csv.Find(names, field.Name); {
 		case column >= 0:
 			p.fields, p.columns = append(p.fields, i), append(p.columns, column)
+		case inFolder && !folder.Null:
+			p.constants[i] = folder.Value
 		case !field.Optional:
 			return nil, s.Unusable("it has no column for field '" + field.Name + "'")
 		}
@@ -87,6 +94,10 @@ func (p *parquetRows) cut() (group Group, err error) {
 			values = values.(array.ExtensionArray).Storage()
 		}
 		parts[field] = p.table.Part(columnar.Slice(values, 0, rows), p.columns[i], how)
+	}
+	for field, value := range p.constants {
+		text := columnar.Strings(1, nil, []int32{0, int32(len(value))}, []byte(value))
+		parts[field] = p.table.Part(columnar.Take(text, make([]int32, rows)), 0, Spelling{})
 	}
 	if p.Objects {
 		group = p.objects(parts, rows)
@@ -144,9 +155,10 @@ func (p *parquetRows) convert(parts []Part, rows int) ([]arrow.Array, int) {
 func (p *parquetRows) objects(parts []Part, rows int) Group {
 	g := &p.group
 	g.Reset()
+	fields := slices.Concat(p.fields, slices.Sorted(maps.Keys(p.constants)))
 	for row := range rows {
 		from := len(g.Made)
-		g.Made = p.appendObject(g.Made, parts, p.fields, row)
+		g.Made = p.appendObject(g.Made, parts, fields, row)
 		g.Add(g.Made[from:], connector.Start{Lines: int(p.records) + row})
 	}
 	return p.undecoded(g.list, g.starts, 0)

@@ -49,7 +49,7 @@ func TestEachStoreGivesEachVersionOnceInOrderOfNames(t *testing.T) {
 			for _, name := range slices.Backward(names) {
 				r.put(name, name)
 			}
-			for _, hidden := range []string{".a", ".unfinished/a", "a/.b/c", "../inner/a"} {
+			for _, hidden := range []string{".a", ".unfinished/a", "a/.b/c", "../inner/a", "_temporary/0/a"} {
 				r.put(hidden, "hidden")
 			}
 			r.put("_SUCCESS")

@@ -73,7 +73,10 @@ func Expected[Text ~string | ~[]byte](text Text) string {
 			return "DATETIME from 1677-09-21T00:12:44Z to 2262-04-11T23:47:16Z"
 		}
 		if _, ok := Parse(moved + "Z"); ok {
-			return "DATETIME as RFC 3339 with an offset, such as Z or +01:00"
+			return "DATETIME as RFC 3339 with an offset, such as Z or +01:00; to read a time without one, declare the field as STRING and use parse_time"
+		}
+		if _, ok := Parse(moved + "T00:00:00Z"); ok {
+			return "DATETIME as RFC 3339; a field of plain dates needs AS DATE"
 		}
 	}
 	return "DATETIME as RFC 3339"

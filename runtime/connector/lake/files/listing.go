@@ -11,6 +11,9 @@ import (
 	"nervix/runtime/watermark"
 )
 
+// unfinished is the folder in which Spark and Hadoop write files, and leave those of failed attempts.
+const unfinished = "_temporary"
+
 // found is the result of a listing.
 type found struct {
 	watermark.Listing
@@ -37,7 +40,7 @@ func (s *source) list(ctx context.Context) (*found, error) {
 	}
 	err := s.store.List(ctx, s.below, func(object storage.Object) {
 		s.MarkReady() // a long listing must not hold up the start
-		if !s.matches(object.Name) {
+		if !s.matches(object.Name) || strings.Contains("/"+object.Name, "/"+unfinished+"/") {
 			return
 		}
 		d := digestOf(object.Name, object.Version)

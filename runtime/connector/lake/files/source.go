@@ -82,6 +82,7 @@ func (f Folders) Open(_ context.Context, config connector.SourceConfig) (connect
 	s := &source{
 		Status: connector.NewStatus(config.Ingestor), config: config, plan: plan, local: config.Client.System == "FOLDER",
 		outage: connector.NewBackoff(connector.DefaultRetry), retry: connector.NewBackoff(config.Delivery.Retry),
+		impaired: listing, // so that the first one reports the source as ready
 	}
 	var err error
 	if s.below, err = storage.Locate(config.Client, plan.Location); err != nil {

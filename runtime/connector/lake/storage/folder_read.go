@@ -72,6 +72,9 @@ func walk(root *os.Root, below location.Location, within string, found func([]Ob
 		if err == io.EOF {
 			return nil
 		}
+		if within == "" && errors.Is(err, syscall.ENOTDIR) {
+			return errors.New("LOCATION names a file; give it the folder, and MATCH the name of the file")
+		}
 		if err != nil {
 			return err
 		}
