@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"nervix/controlplane/access"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/inspect/diagram"
 	"nervix/controlplane/inspect/traffic"
@@ -19,7 +20,8 @@ import (
 // These reads use the view of this node, because they are needed most when there is no leader.
 
 func (i immediate) VisitShowGraph(s *statement.ShowGraph) answer {
-	graph, err := i.server.graph(i.server.Commands.View(), i.domain)
+	view := i.server.Commands.View()
+	graph, err := i.server.graph(view, i.domain, access.Holds(view, i.peer.User, statement.RightChange, i.domain))
 	if err != nil {
 		return answer{err: err}
 	}
@@ -33,7 +35,7 @@ func (i immediate) VisitShowTraffic(s *statement.ShowTraffic) answer {
 		return answer{err: err}
 	}
 	shown, err := i.server.traffic.of(i.ctx, graphVersion{i.domain, d.Record.Revision}, func(ctx context.Context) (*document.Traffic, error) {
-		graph, err := i.server.graph(view, i.domain)
+		graph, err := i.server.graph(view, i.domain, false)
 		if err != nil {
 			return nil, err
 		}
@@ -107,7 +109,7 @@ func (s *sharedTraffic) of(ctx context.Context, graph graphVersion, read func(co
 	}
 }
 
-func (s *Server) graph(view *state.View, domain string) (*document.Graph, error) {
+func (s *Server) graph(view *state.View, domain string, withAddresses bool) (*document.Graph, error) {
 	d, err := view.Domain(domain)
 	if err != nil {
 		return nil, err
@@ -121,6 +123,9 @@ func (s *Server) graph(view *state.View, domain string) (*document.Graph, error)
 		alone = []string{s.Peers.Self}
 	}
 	graph := diagram.Of(models, d.Record.Nodes, alone...)
+	if withAddresses {
+		diagram.Locate(graph, models)
+	}
 	graph.Revision, graph.Status = d.Record.Revision, inspect.DomainStatus(view, d.Record)
 	return graph, nil
 }

@@ -104,6 +104,7 @@ func (s *Server) answerReadings(ctx context.Context, from interconnect.Peer, sub
 	answer, err := s.readings(ctx, *subject)
 	for i := 0; !from.SameBuild && err == nil && i < len(answer.Nodes); i++ { // A node of release 3 would refuse the answer.
 		answer.Nodes[i].Skipped = 0
+		answer.Nodes[i].Window = nil
 		if a := answer.Nodes[i].Activity; a != nil {
 			a.Awaiting = 0
 		}

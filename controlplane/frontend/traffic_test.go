@@ -157,3 +157,11 @@ func TestTrafficCountsBranchesAndRetainedRows(t *testing.T) {
 		require.Contains(try, result.Lines[len(result.Lines)-1], "kind=window_processor name=w in=3 out=0 errors=0 queue=0/1 retained=3 ")
 	}, 20*time.Second, 50*time.Millisecond)
 }
+
+func TestAnAddressNeedsTheRightToReadCONFIG(t *testing.T) {
+	admin, ann, _, _ := editors(t, "READ ON DOMAIN d")
+	must(t, admin, `BEGIN; CREATE CLIENT web TYPE HTTP CONFIG {'endpoint' = 'http://127.0.0.1:1/hunter2'};
+CREATE EMITTER posted FROM r TO HTTP web PATH '/' ENCODE JSON; COMMIT;`)
+	require.Contains(t, must(t, admin, "SHOW GRAPH;").Document, `"address":"http://127.0.0.1:1"`)
+	require.NotContains(t, must(t, ann, "SHOW GRAPH;").Document, "127.0.0.1")
+}

@@ -14,7 +14,7 @@ import (
 
 // StatusDocument is Status as a document. The readings are those of the nodes that answered, this one included.
 func StatusDocument(c *Cluster, view *state.View, readings []Reading, mayRead func(domain string) bool) *document.ClusterStatus {
-	d := &document.ClusterStatus{Cluster: c.ID, Self: c.Self, Term: c.Term, Release: uint64(view.Release()), HTTP: c.HTTP}
+	d := &document.ClusterStatus{Cluster: c.ID, Self: c.Self, Term: c.Term, Release: uint64(view.Release()), HTTP: c.HTTP, HTTPS: c.HTTPS}
 	if c.Leader != "" {
 		d.Leader = &c.Leader
 	}

@@ -23,7 +23,7 @@ type Member struct {
 type Cluster struct {
 	ID, Self, Role         string
 	Leader                 string // empty when none is known
-	HTTP                   string // the listener of the endpoints; empty when it is off
+	HTTP, HTTPS            string // the listeners of the endpoints; empty when one is off
 	Term, Index, Applied   uint64
 	Members                []Member
 	Seeds                  []string

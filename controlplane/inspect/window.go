@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"nervix/controlplane/inspect/diagram"
 	"nervix/generated/model"
 	"nervix/grammar"
 	"nervix/runtime/text/instant"
@@ -61,11 +62,11 @@ func (d *description) extent(m *model.WindowProcessor) {
 		d.line("zone", *cmp.Or(m.Calendar.Zone, new("UTC")))
 	case m.Session != nil:
 		d.line("gap", m.Session.Gap.Text)
-		d.line("width", bound(m.Width))
+		d.line("width", diagram.Bound(m.Width))
 		d.line("lateness", m.Session.Lateness.Text)
 	default:
-		d.line("width", bound(m.Width))
-		d.line("step", bound(m.Step))
+		d.line("width", diagram.Bound(m.Width))
+		d.line("step", diagram.Bound(m.Step))
 	}
 	if aligned := m.Alignment; aligned != nil {
 		none := &model.Duration{Text: "0s"}
@@ -94,17 +95,6 @@ func (d *description) extent(m *model.WindowProcessor) {
 			d.line("ttl", m.Emit.TTL.Text)
 		}
 	}
-}
-
-func bound(b model.WindowBound) string {
-	var parts []string
-	if b.Messages > 0 {
-		parts = append(parts, fmt.Sprintf("%d MESSAGES", b.Messages))
-	}
-	if b.Duration != nil {
-		parts = append(parts, b.Duration.Text+" DURATION")
-	}
-	return strings.Join(parts, " ")
 }
 
 // structure is one shared accumulator of a window processor.

@@ -323,7 +323,7 @@ func (s *Server) status() *inspect.Cluster {
 	status := s.consensus.Status()
 	c := &inspect.Cluster{
 		ID: s.config.cluster, Self: s.settings.NodeID, Role: status.Role.String(), Term: status.Leadership.Term,
-		Index: status.LastIndex, Applied: status.Applied.Index, HTTP: address(s.listeners.intake), Now: time.Now(),
+		Index: status.LastIndex, Applied: status.Applied.Index, HTTP: address(s.listeners.intake), HTTPS: address(s.listeners.secure), Now: time.Now(),
 	}
 	for _, m := range status.Membership.Members {
 		c.Members = append(c.Members, inspect.Member{Name: m.Node, Address: m.Address, Voter: status.Membership.IsVoter(m.ID)})

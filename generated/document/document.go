@@ -178,6 +178,36 @@ type Part struct {
 	Detached bool `json:"detached,omitempty"`
 	// Uses: the definitions and resources that it needs, directly or through others; no relays.
 	Uses List[Use] `json:"uses"`
+	// Width: what ends a window of a window processor, such as 50 MESSAGES, 1m DURATION, DAY, GAP 5m
+	// or ALL.
+	Width string `json:"width,omitempty"`
+	// Lateness: of a window processor that follows the watermark.
+	Lateness string `json:"lateness,omitempty"`
+	// Externals: what it reads or writes in another system.
+	Externals List[External] `json:"externals,omitempty"`
+	// Address: the scheme and hosts of that system, without login, path and query; or its folder. It
+	// comes from CONFIG, so only SHOW GRAPH has it, and only with the right CHANGE.
+	Address string `json:"address,omitempty"`
+	// Endpoint: of an ingestor that reads one.
+	Endpoint *Endpoint `json:"endpoint,omitempty"`
+}
+
+// External: a name in another system.
+type External struct {
+	// Clause: such as TOPIC, TABLE or LOCATION.
+	Clause string `json:"clause"`
+	// Name: the name. The PATH of an HTTP emitter is an expression in NSPL.
+	Name string `json:"name"`
+}
+
+// Endpoint: where senders reach an ingestor. The cluster status has the ports.
+type Endpoint struct {
+	// Scheme: http, https, ws or wss.
+	Scheme string `json:"scheme"`
+	// Hosts: those of its vhost.
+	Hosts List[string] `json:"hosts"`
+	// Path: its path.
+	Path string `json:"path"`
 }
 
 // OnQuiesce: ON QUIESCE of an ingestor.
@@ -275,6 +305,21 @@ type PartTraffic struct {
 	PausedBy List[string] `json:"paused_by,omitempty"`
 	// Join: of a join that runs.
 	Join *JoinTraffic `json:"join,omitempty"`
+	// Window: of a window processor that runs. Nodes of release 3 do not tell it.
+	Window *WindowTraffic `json:"window,omitempty"`
+}
+
+// WindowTraffic: how a window processor stands on all nodes that answered. Its times are those of
+// the partition that is furthest behind.
+type WindowTraffic struct {
+	// LateRows: rows that came behind the start of their window.
+	LateRows uint64 `json:"late_rows"`
+	// WatermarkUnixMillis: null while there is none, and for windows that follow none.
+	WatermarkUnixMillis *int64 `json:"watermark_unix_millis"`
+	// LagSeconds: how far the watermark is behind the clock of the domain.
+	LagSeconds *float64 `json:"lag_seconds"`
+	// ClosesUnixMillis: the watermark at which the next window closes. Null while none has rows.
+	ClosesUnixMillis *int64 `json:"closes_unix_millis"`
 }
 
 // JoinTraffic: how a join stands on all nodes that answered.
@@ -289,6 +334,14 @@ type JoinTraffic struct {
 	BufferBytes uint64 `json:"buffer_bytes"`
 	// WaitsFor: the ingestors that the stored left rows wait for.
 	WaitsFor List[string] `json:"waits_for"`
+	// WaitingRows: left rows that wait for their partner or for an answer.
+	WaitingRows uint64 `json:"waiting_rows"`
+	// TableKeys: the keys of the table of MATCH LATEST or ASOF, or those in the cache of a lookup.
+	TableKeys uint64 `json:"table_keys"`
+	// LeftUnixMillis: the time that the left side has reached; null while it has none.
+	LeftUnixMillis *int64 `json:"left_unix_millis"`
+	// RightUnixMillis: that of the right side.
+	RightUnixMillis *int64 `json:"right_unix_millis"`
 }
 
 // Figures: the counters and levels of a part on all nodes that answered.
@@ -467,6 +520,8 @@ type ClusterStatus struct {
 	HiddenWarnings int `json:"hidden_warnings"`
 	// HTTP: where the answering node listens for posts to endpoints; empty if nowhere.
 	HTTP string `json:"http"`
+	// HTTPS: the same for vhosts with TLS.
+	HTTPS string `json:"https,omitempty"`
 }
 
 // Member: one node.

@@ -627,6 +627,24 @@ func (v *NodeReading) Clone() *NodeReading {
 	}
 	c.Activity = v.Activity.Clone()
 	c.Join = v.Join.Clone()
+	c.Window = v.Window.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *WindowReading) Clone() *WindowReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	if v.Watermark != nil {
+		copied := *v.Watermark
+		c.Watermark = &copied
+	}
+	if v.Closes != nil {
+		copied := *v.Closes
+		c.Closes = &copied
+	}
 	return &c
 }
 

@@ -975,6 +975,9 @@ func (v *NodeReading) WireSize() canonical.Size {
 	if v.Join != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 4))
 	}
+	if v.Window != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
 	return size
 }
 

@@ -408,7 +408,10 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.EdgeReading(), canonical.SizeOf(3, 2), message.EdgeReadingToWire, message.EdgeReadingFromWire, (*message.EdgeReading).Equal, (*message.EdgeReading).Clone))
 	})
 	t.Run("NodeReading", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.NodeReading(), canonical.SizeOf(7, 4), message.NodeReadingToWire, message.NodeReadingFromWire, (*message.NodeReading).Equal, (*message.NodeReading).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.NodeReading(), canonical.SizeOf(7, 5), message.NodeReadingToWire, message.NodeReadingFromWire, (*message.NodeReading).Equal, (*message.NodeReading).Clone))
+	})
+	t.Run("WindowReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.WindowReading(), canonical.SizeOf(5, 0), message.WindowReadingToWire, message.WindowReadingFromWire, (*message.WindowReading).Equal, (*message.WindowReading).Clone))
 	})
 	t.Run("JoinReading", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.JoinReading(), canonical.SizeOf(10, 2), message.JoinReadingToWire, message.JoinReadingFromWire, (*message.JoinReading).Equal, (*message.JoinReading).Clone))

@@ -629,7 +629,19 @@ func (a *NodeReading) Equal(b *NodeReading) bool {
 		a.Activity.Equal(b.Activity) &&
 		a.Late == b.Late &&
 		a.Skipped == b.Skipped &&
-		a.Join.Equal(b.Join)
+		a.Join.Equal(b.Join) &&
+		a.Window.Equal(b.Window)
+}
+
+// Equal compares all fields deeply.
+func (a *WindowReading) Equal(b *WindowReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Late == b.Late &&
+		(a.Watermark == nil) == (b.Watermark == nil) && (a.Watermark == nil || *a.Watermark == *b.Watermark) &&
+		(a.Closes == nil) == (b.Closes == nil) && (a.Closes == nil || *a.Closes == *b.Closes) &&
+		a.Now == b.Now
 }
 
 // Equal compares all fields deeply.

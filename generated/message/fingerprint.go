@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "3fa2edc91d1b28659810f20dcbb5833e66960e113171eeb87d976ea75470158f"
+const Fingerprint = "e9418c7a9ff8a3e6f1260f4dab39bc35f8787d6259ebb406db32b75deba29581"

@@ -656,6 +656,20 @@ type NodeReading struct {
 	Skipped uint64
 	// Join: Of a join that runs on the node.
 	Join *JoinReading
+	// Window: For the topic TRAFFIC, of a window processor that runs on the node.
+	Window *WindowReading
+}
+
+// WindowReading: How the partitions of a window processor stand on a cluster node.
+type WindowReading struct {
+	// Late: Late rows.
+	Late uint64
+	// Watermark: The earliest one of a partition that has one.
+	Watermark *int64
+	// Closes: The earliest watermark at which a window with rows closes.
+	Closes *int64
+	// Now: The domain time of the reading.
+	Now int64
 }
 
 // JoinReading: How the partitions of a join stand on a cluster node.

@@ -87,6 +87,9 @@ func (v *NodeReading) Unreleased() string {
 	if v.Join != nil {
 		return "NodeReading.Join"
 	}
+	if v.Window != nil {
+		return "NodeReading.Window"
+	}
 	return ""
 }
 

@@ -1172,6 +1172,10 @@ func NodeReadingToWire(e *canonical.Encoder, v *NodeReading) {
 		JoinReadingToWire(e, v.Join)
 		e.Leave()
 	}
+	if v.Window != nil && e.Enter("window", 4, canonical.SizeOf(5, 0)) {
+		WindowReadingToWire(e, v.Window)
+		e.Leave()
+	}
 }
 
 // NodeReadingFromWire reads the wire form of the record.
@@ -1201,6 +1205,37 @@ func NodeReadingFromWire(d *canonical.Decoder, v *NodeReading) {
 		JoinReadingFromWire(d, v.Join)
 		d.Leave()
 	}
+	if d.Has(4) && d.Enter("window", 4) {
+		v.Window = new(WindowReading)
+		WindowReadingFromWire(d, v.Window)
+		d.Leave()
+	}
+}
+
+// WindowReadingToWire fills the wire form of the record.
+func WindowReadingToWire(e *canonical.Encoder, v *WindowReading) {
+	e.Uint64(0, v.Late)
+	if v.Watermark != nil {
+		e.Bool(64, true)
+		e.Int64(16, *v.Watermark)
+	}
+	if v.Closes != nil {
+		e.Bool(65, true)
+		e.Int64(24, *v.Closes)
+	}
+	e.Int64(32, v.Now)
+}
+
+// WindowReadingFromWire reads the wire form of the record.
+func WindowReadingFromWire(d *canonical.Decoder, v *WindowReading) {
+	v.Late = d.Uint64(0)
+	if d.Bool(64) {
+		v.Watermark = new(d.Int64(16))
+	}
+	if d.Bool(65) {
+		v.Closes = new(d.Int64(24))
+	}
+	v.Now = d.Int64(32)
 }
 
 // JoinReadingToWire fills the wire form of the record.

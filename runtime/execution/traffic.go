@@ -1,10 +1,12 @@
 package execution
 
 import (
+	"cmp"
 	"time"
 
 	"nervix/generated/message"
 	"nervix/generated/revision"
+	"nervix/runtime/node"
 	"nervix/runtime/report"
 )
 
@@ -19,6 +21,9 @@ func (s *Snapshot) Traffic() (nodes []message.NodeReading, branches []message.Br
 			reading.Waiting += uint64(found.task.Waiting())
 			reading.Skipped += found.task.Skipped()
 			reading.Join = addJoins(reading.Join, joinOf(found.task))
+			if identity.Kind == revision.NodeKindWindowProcessor {
+				reading.Window = addWindow(reading.Window, found.task)
+			}
 			if a := s.activity(found); reading.Activity == nil || ease(a) < ease(reading.Activity) {
 				reading.Activity = a
 			}
@@ -37,6 +42,15 @@ func (s *Snapshot) Traffic() (nodes []message.NodeReading, branches []message.Br
 		branches = append(branches, message.BranchReading{Name: name, Live: uint64(registry.Len())})
 	}
 	return nodes, branches
+}
+
+// addWindow adds one partition of a window processor to a reading, which may be nil.
+func addWindow(sum *message.WindowReading, task *node.Task) *message.WindowReading {
+	sum = cmp.Or(sum, &message.WindowReading{Now: task.Now()})
+	sum.Late += uint64(task.Late())
+	sum.Watermark = earlier(sum.Watermark, task.Watermark())
+	sum.Closes = earlier(sum.Closes, task.Closes())
+	return sum
 }
 
 // kept is the size of the state of a step: its rows, or the keys of a deduplicator that runs.

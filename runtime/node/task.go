@@ -110,6 +110,7 @@ type Task struct {
 	skipped        atomic.Uint64 // rows; see Skipped
 	remembered     atomic.Int64
 	watermark      atomic.Pointer[int64]
+	closes         atomic.Pointer[int64]
 	lost           int // rows that ended with the task for good
 	evicted        int // rows on their way that ended with their branches
 }
@@ -322,6 +323,12 @@ func (t *Task) Late() int64 { return t.late.Load() }
 
 // Watermark returns that of ALIGNED windows; nil while there is none.
 func (t *Task) Watermark() *int64 { return t.watermark.Load() }
+
+// Closes returns the watermark at which the next ALIGNED window closes; nil while none has rows.
+func (t *Task) Closes() *int64 { return t.closes.Load() }
+
+// Now returns the domain time. It is safe for concurrent use.
+func (t *Task) Now() int64 { return t.clock.Now() }
 
 // Queued is the number of batches in the inboxes.
 func (t *Task) Queued() int {

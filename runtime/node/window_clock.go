@@ -161,6 +161,7 @@ func (w *windowProcessor) closeDue(ctx context.Context, now int64) bool {
 	w.emit(ctx, now, nil, w.task.outputs)
 	if answered && w.plan.Alignment != nil {
 		w.planProbe(now, w.probe.cost)
+		w.task.closes.Store(w.nextClose())
 	}
 	w.probe = probe{}
 	if !w.overdue() && w.wantsProbe(now) {
@@ -171,6 +172,14 @@ func (w *windowProcessor) closeDue(ctx context.Context, now int64) bool {
 		b.send()
 	}
 	return w.overdue()
+}
+
+func (w *windowProcessor) nextClose() *int64 {
+	due, pending := w.windows.Deadline()
+	if !pending || w.plan.UntilEnd {
+		return nil
+	}
+	return new(clock.Add(due, w.plan.Alignment.Lateness))
 }
 
 // followSources remembers how far each source has come, and tells those that have started anew.

@@ -99,6 +99,22 @@ objects:
       - {name: materialized, type: bool, omit: true, doc: The relay keeps its latest rows.}
       - {name: detached, type: bool, omit: true, doc: Sources do not wait for the step.}
       - {name: uses, type: "[]Use", doc: "The definitions and resources that it needs, directly or through others; no relays."}
+      - {name: width, type: string, omit: true, doc: "What ends a window of a window processor, such as 50 MESSAGES, 1m DURATION, DAY, GAP 5m or ALL."}
+      - {name: lateness, type: string, omit: true, doc: Of a window processor that follows the watermark.}
+      - {name: externals, type: "[]External", omit: true, doc: What it reads or writes in another system.}
+      - {name: address, type: string, omit: true, doc: "The scheme and hosts of that system, without login, path and query; or its folder. It comes from CONFIG, so only SHOW GRAPH has it, and only with the right CHANGE."}
+      - {name: endpoint, type: "?Endpoint", omit: true, doc: Of an ingestor that reads one.}
+  - name: External
+    doc: A name in another system.
+    fields:
+      - {name: clause, type: string, doc: "Such as TOPIC, TABLE or LOCATION."}
+      - {name: name, type: string, doc: The name. The PATH of an HTTP emitter is an expression in NSPL.}
+  - name: Endpoint
+    doc: Where senders reach an ingestor. The cluster status has the ports.
+    fields:
+      - {name: scheme, type: string, doc: "http, https, ws or wss."}
+      - {name: hosts, type: "[]string", doc: Those of its vhost.}
+      - {name: path, type: string, doc: Its path.}
   - name: OnQuiesce
     doc: ON QUIESCE of an ingestor.
     fields:
@@ -152,6 +168,14 @@ objects:
       - {name: awaiting, type: f64, omit: true, doc: The share of about the last second in which the source of an ingestor took no records because it waited for acknowledgements.}
       - {name: paused_by, type: "[]string", omit: true, doc: The joins that pause an ingestor.}
       - {name: join, type: "?JoinTraffic", omit: true, doc: Of a join that runs.}
+      - {name: window, type: "?WindowTraffic", omit: true, doc: Of a window processor that runs. Nodes of release 3 do not tell it.}
+  - name: WindowTraffic
+    doc: How a window processor stands on all nodes that answered. Its times are those of the partition that is furthest behind.
+    fields:
+      - {name: late_rows, type: u64, doc: Rows that came behind the start of their window.}
+      - {name: watermark_unix_millis, type: "?i64", doc: "Null while there is none, and for windows that follow none."}
+      - {name: lag_seconds, type: "?f64", doc: How far the watermark is behind the clock of the domain.}
+      - {name: closes_unix_millis, type: "?i64", doc: The watermark at which the next window closes. Null while none has rows.}
   - name: JoinTraffic
     doc: How a join stands on all nodes that answered.
     fields:
@@ -160,6 +184,10 @@ objects:
       - {name: buffer_rows, type: u64, doc: "Stored rows, without the newest one of each key of its table."}
       - {name: buffer_bytes, type: u64, doc: Their size.}
       - {name: waits_for, type: "[]string", doc: The ingestors that the stored left rows wait for.}
+      - {name: waiting_rows, type: u64, doc: Left rows that wait for their partner or for an answer.}
+      - {name: table_keys, type: u64, doc: "The keys of the table of MATCH LATEST or ASOF, or those in the cache of a lookup."}
+      - {name: left_unix_millis, type: "?i64", doc: The time that the left side has reached; null while it has none.}
+      - {name: right_unix_millis, type: "?i64", doc: That of the right side.}
   - name: Figures
     doc: The counters and levels of a part on all nodes that answered.
     fields:
@@ -262,6 +290,7 @@ objects:
       - {name: warnings, type: "[]string", doc: Those that the user may read.}
       - {name: hidden_warnings, type: int, doc: The number of the others.}
       - {name: http, go: HTTP, type: string, doc: Where the answering node listens for posts to endpoints; empty if nowhere.}
+      - {name: https, go: HTTPS, type: string, omit: true, doc: The same for vhosts with TLS.}
   - name: Member
     doc: One node.
     fields:

@@ -463,6 +463,14 @@ structs:
       - {name: Late, type: u64, doc: The late rows of the partitions of a window. 0 for a window without partitions.}
       - {name: Skipped, type: u64, doc: The rows that REQUIRED SKIP has dropped since its start.}
       - {name: Join, type: "?JoinReading", doc: Of a join that runs on the node.}
+      - {name: Window, type: "?WindowReading", doc: "For the topic TRAFFIC, of a window processor that runs on the node."}
+  - name: WindowReading
+    doc: How the partitions of a window processor stand on a cluster node.
+    fields:
+      - {name: Late, type: u64, doc: Late rows.}
+      - {name: Watermark, type: "?i64", doc: The earliest one of a partition that has one.}
+      - {name: Closes, type: "?i64", doc: The earliest watermark at which a window with rows closes.}
+      - {name: Now, type: i64, doc: The domain time of the reading.}
   - name: JoinReading
     doc: How the partitions of a join stand on a cluster node.
     fields:

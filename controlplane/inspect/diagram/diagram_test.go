@@ -2,6 +2,7 @@ package diagram_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -61,4 +62,23 @@ func TestNamesStayText(t *testing.T) {
   p2 -> p1 [label="error" style=dashed]
 }
 `, diagram.DOT(g))
+}
+
+func TestAnAddressShowsNoLoginPathOrQuery(t *testing.T) {
+	for written, shown := range map[string]string{
+		"https://api.test:8443/hooks/hunter2?key=hunter2": "https://api.test:8443",
+		"https://ann:hunter2@api.test/":                   "https://api.test",
+		"https://ann:hun@ter2@[::1]:1":                    "https://[::1]:1",
+		"https://api.test/?key=hun@ter2":                  "",
+	} {
+		graph := registrytest.Graph(t, `CREATE SCHEMA s (id I64); CREATE RELAY r SCHEMA s UNBRANCHED;
+CREATE CLIENT web TYPE HTTP CONFIG {'endpoint' = '`+written+`'};
+CREATE EMITTER e FROM r TO HTTP web PATH '/in' ENCODE JSON;`)
+		g := diagram.Of(graph, nil)
+		at := slices.IndexFunc(g.Parts, func(p document.Part) bool { return p.Name == "e" })
+		require.Empty(t, g.Parts[at].Address)
+		diagram.Locate(g, graph)
+		require.Equal(t, shown, g.Parts[at].Address, written)
+		require.Equal(t, document.List[document.External]{{Clause: "PATH", Name: "'/in'"}}, g.Parts[at].Externals)
+	}
 }

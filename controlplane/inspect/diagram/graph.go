@@ -1,6 +1,7 @@
 package diagram
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -70,8 +71,11 @@ func partOf(graph *registry.Graph, m model.Model) document.Part {
 		part.Branch, part.Schema, part.Capacity, part.Materialized = m.Branching.Branch, m.Schema, m.Capacity, m.Materialized
 	case *model.Ingestor:
 		part.Connector, part.OnQuiesce = connector.UseSource(m.Source).Name, onQuiesce(m)
+		part.Externals = externalsOf(m)
+		part.Endpoint = endpointOf(graph, m.Source)
 	case *model.Emitter:
 		part.Connector, part.Detached = connector.UseSink(m.Sink).Name, m.Detached
+		part.Externals = externalsOf(m)
 	case *model.Reingestor:
 		part.Detached = m.Detached
 	case *model.Generator:
@@ -84,6 +88,8 @@ func partOf(graph *registry.Graph, m model.Model) document.Part {
 		within(m.Branching, m.Detached)
 	case *model.WindowProcessor:
 		within(m.Branching, m.Detached)
+		part.Width = widthOf(m)
+		part.Lateness = latenessOf(m)
 		if m.Emit != nil {
 			part.EmitEach = m.Emit.Each.Text
 		}
@@ -104,6 +110,44 @@ func partOf(graph *registry.Graph, m model.Model) document.Part {
 		within(m.Branching, m.Detached)
 	}
 	return part
+}
+
+// Bound writes the WIDTH or STEP of a window.
+func Bound(b model.WindowBound) string {
+	var parts []string
+	if b.Messages > 0 {
+		parts = append(parts, fmt.Sprintf("%d MESSAGES", b.Messages))
+	}
+	if b.Duration != nil {
+		parts = append(parts, b.Duration.Text+" DURATION")
+	}
+	return strings.Join(parts, " ")
+}
+
+func widthOf(m *model.WindowProcessor) string {
+	switch {
+	case m.All:
+		return "ALL"
+	case m.Calendar != nil:
+		return m.Calendar.Unit.String()
+	case m.Session != nil:
+		return "GAP " + m.Session.Gap.Text
+	}
+	return Bound(m.Width)
+}
+
+func latenessOf(m *model.WindowProcessor) string {
+	switch {
+	case m.Session != nil:
+		return m.Session.Lateness.Text
+	case m.Alignment == nil && m.Calendar == nil:
+		return ""
+	case m.Alignment != nil && m.Alignment.LatenessAll:
+		return "ALL"
+	case m.Alignment != nil && m.Alignment.Lateness != nil:
+		return m.Alignment.Lateness.Text
+	}
+	return "0s"
 }
 
 func onQuiesce(m *model.Ingestor) *document.OnQuiesce {

@@ -122,7 +122,17 @@ func (p *part) add(node string, r *message.NodeReading) {
 		j.BufferRows += r.Join.BufferRows
 		j.BufferBytes += r.Join.BufferBytes
 		j.WaitsFor = union(j.WaitsFor, r.Join.WaitsFor)
+		j.WaitingRows += r.Join.Waiting
+		j.TableKeys += r.Join.Keys
+		if r.Join.Lookup != nil {
+			j.TableKeys += r.Join.Lookup.CacheKeys
+		}
+		j.LeftUnixMillis = earlier(j.LeftUnixMillis, r.Join.LeftTime)
+		j.RightUnixMillis = earlier(j.RightUnixMillis, r.Join.RightTime)
 		p.shown.Join = j
+	}
+	if r.Window != nil {
+		p.addWindow(r.Window)
 	}
 	for _, edge := range r.Edges {
 		way, rows, bytes := 0, &f.RowsIn, &f.BytesIn
@@ -138,6 +148,28 @@ func (p *part) add(node string, r *message.NodeReading) {
 	} else if r.Pressed {
 		p.activities[node] = &message.Activity{Holds: []string{metric.HoldMemoryPressure}}
 	}
+}
+
+func (p *part) addWindow(r *message.WindowReading) {
+	w := cmp.Or(p.shown.Window, &document.WindowTraffic{})
+	w.LateRows += r.Late
+	w.ClosesUnixMillis = earlier(w.ClosesUnixMillis, r.Closes)
+	if mark := earlier(w.WatermarkUnixMillis, r.Watermark); mark != w.WatermarkUnixMillis {
+		w.WatermarkUnixMillis = mark
+		w.LagSeconds = new(float64(max(0, time.Unix(0, r.Now).UnixMilli()-*mark)) / 1000)
+	}
+	p.shown.Window = w
+}
+
+// earlier returns the earlier of two times in milliseconds, and passes over one that is nil.
+func earlier(millis, nanos *int64) *int64 {
+	if nanos == nil {
+		return millis
+	}
+	if other := time.Unix(0, *nanos).UnixMilli(); millis == nil || other < *millis {
+		return &other
+	}
+	return millis
 }
 
 func union(a, b []string) []string {

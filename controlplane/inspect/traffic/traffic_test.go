@@ -161,3 +161,17 @@ func TestAJoinIsTheCauseOfThePausesThatItMakes(t *testing.T) {
 	require.Len(t, shown.Causes, 1)
 	require.Equal(t, "j slows 1 part: its buffer is full, so it pauses the sources that are ahead", shown.Causes[0].Text)
 }
+
+func TestAWindowIsAsFarAsItsSlowestNode(t *testing.T) {
+	const second = int64(time.Second)
+	graph := &document.Graph{Parts: []document.Part{{Key: document.Key{Kind: "window processor", Name: "w"}, Owners: []string{"n1", "n2", "n3"}}}}
+	told := func(r message.WindowReading) *message.Readings {
+		return &message.Readings{Topic: message.TopicTraffic, Nodes: []message.NodeReading{{Kind: uint8(revision.NodeKindWindowProcessor), Name: "w", Window: &r}}}
+	}
+	shown := traffic.Of(graph, traffic.Answers{
+		"n1": told(message.WindowReading{Late: 1, Watermark: new(50 * second), Closes: new(60 * second), Now: 100 * second}),
+		"n2": told(message.WindowReading{Late: 2, Watermark: new(40 * second), Closes: new(120 * second), Now: 101 * second}),
+		"n3": told(message.WindowReading{Now: 102 * second}),
+	}, time.Now())
+	require.Equal(t, &document.WindowTraffic{LateRows: 3, WatermarkUnixMillis: new(int64(40_000)), LagSeconds: new(61.0), ClosesUnixMillis: new(int64(60_000))}, shown.Parts[0].Window)
+}

@@ -1072,6 +1072,30 @@ func DrawNodeReading(t *rapid.T, depth int) *message.NodeReading {
 		Join: canonicaltest.Maybe(t, "Join", depth > 0, func() *message.JoinReading {
 			return DrawJoinReading(t, depth-1)
 		}),
+		Window: canonicaltest.Maybe(t, "Window", depth > 0, func() *message.WindowReading {
+			return DrawWindowReading(t, depth-1)
+		}),
+	}
+}
+
+// WindowReading draws values of any shape.
+func WindowReading() *rapid.Generator[*message.WindowReading] {
+	return rapid.Custom(func(t *rapid.T) *message.WindowReading {
+		return DrawWindowReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawWindowReading draws a value that nests freely for depth levels.
+func DrawWindowReading(t *rapid.T, depth int) *message.WindowReading {
+	return &message.WindowReading{
+		Late: rapid.Uint64().Draw(t, "Late"),
+		Watermark: canonicaltest.Pointer(t, "Watermark", true, func() int64 {
+			return rapid.Int64().Draw(t, "Watermark")
+		}),
+		Closes: canonicaltest.Pointer(t, "Closes", true, func() int64 {
+			return rapid.Int64().Draw(t, "Closes")
+		}),
+		Now: rapid.Int64().Draw(t, "Now"),
 	}
 }
 

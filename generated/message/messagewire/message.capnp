@@ -771,6 +771,24 @@ struct NodeReading {
   # The rows that REQUIRED SKIP has dropped since its start.
   join @11 :JoinReading;
   # Of a join that runs on the node.
+  window @12 :WindowReading;
+  # For the topic TRAFFIC, of a window processor that runs on the node.
+}
+
+struct WindowReading {
+  # How the partitions of a window processor stand on a cluster node.
+  late @0 :UInt64;
+  # Late rows.
+  watermarkPresent @1 :Bool;
+  # Whether watermark has a value.
+  watermark @2 :Int64;
+  # The earliest one of a partition that has one.
+  closesPresent @3 :Bool;
+  # Whether closes has a value.
+  closes @4 :Int64;
+  # The earliest watermark at which a window with rows closes.
+  now @5 :Int64;
+  # The domain time of the reading.
 }
 
 struct JoinReading {

@@ -143,6 +143,34 @@ export interface Part extends Key {
   detached?: boolean;
   /** The definitions and resources that it needs, directly or through others; no relays. */
   uses: Use[];
+  /** What ends a window of a window processor, such as 50 MESSAGES, 1m DURATION, DAY, GAP 5m or ALL. */
+  width?: string;
+  /** Of a window processor that follows the watermark. */
+  lateness?: string;
+  /** What it reads or writes in another system. */
+  externals?: External[];
+  /** The scheme and hosts of that system, without login, path and query; or its folder. It comes from CONFIG, so only SHOW GRAPH has it, and only with the right CHANGE. */
+  address?: string;
+  /** Of an ingestor that reads one. */
+  endpoint?: Endpoint;
+}
+
+/** A name in another system. */
+export interface External {
+  /** Such as TOPIC, TABLE or LOCATION. */
+  clause: string;
+  /** The name. The PATH of an HTTP emitter is an expression in NSPL. */
+  name: string;
+}
+
+/** Where senders reach an ingestor. The cluster status has the ports. */
+export interface Endpoint {
+  /** http, https, ws or wss. */
+  scheme: string;
+  /** Those of its vhost. */
+  hosts: string[];
+  /** Its path. */
+  path: string;
 }
 
 /** ON QUIESCE of an ingestor. */
@@ -231,6 +259,20 @@ export interface PartTraffic extends Key {
   paused_by?: string[];
   /** Of a join that runs. */
   join?: JoinTraffic;
+  /** Of a window processor that runs. Nodes of release 3 do not tell it. */
+  window?: WindowTraffic;
+}
+
+/** How a window processor stands on all nodes that answered. Its times are those of the partition that is furthest behind. */
+export interface WindowTraffic {
+  /** Rows that came behind the start of their window. */
+  late_rows: number;
+  /** Null while there is none, and for windows that follow none. */
+  watermark_unix_millis: number | null;
+  /** How far the watermark is behind the clock of the domain. */
+  lag_seconds: number | null;
+  /** The watermark at which the next window closes. Null while none has rows. */
+  closes_unix_millis: number | null;
 }
 
 /** How a join stands on all nodes that answered. */
@@ -245,6 +287,14 @@ export interface JoinTraffic {
   buffer_bytes: number;
   /** The ingestors that the stored left rows wait for. */
   waits_for: string[];
+  /** Left rows that wait for their partner or for an answer. */
+  waiting_rows: number;
+  /** The keys of the table of MATCH LATEST or ASOF, or those in the cache of a lookup. */
+  table_keys: number;
+  /** The time that the left side has reached; null while it has none. */
+  left_unix_millis: number | null;
+  /** That of the right side. */
+  right_unix_millis: number | null;
 }
 
 /** The counters and levels of a part on all nodes that answered. */
@@ -421,6 +471,8 @@ export interface ClusterStatus {
   hidden_warnings: number;
   /** Where the answering node listens for posts to endpoints; empty if nowhere. */
   http: string;
+  /** The same for vhosts with TLS. */
+  https?: string;
 }
 
 /** One node. */
