@@ -18,6 +18,10 @@ func (b alterations) VisitAlterDomain(tree nspl.IAlterDomainContext) statement.S
 	return &statement.AlterDomain{Placement: b.build.placementPolicy("placement", tree.PlacementPolicy())}
 }
 
+func (b alterations) VisitSetDomainText(tree nspl.ISetDomainTextContext) statement.Statement {
+	return &statement.SetDomainText{Text: b.build.unquoted(tree.QUOTED().GetSymbol())}
+}
+
 func (b alterations) VisitAlterSchema(alter nspl.IAlterSchemaContext) statement.Statement {
 	return altered(b.build, alter.SchemaRef(), alter.AllSchemaOperation(), b.build.schemaOperation)
 }

@@ -34,10 +34,29 @@ func (b *builder) schemaOf(owner, clause string, named nspl.ISchemaRefContext, f
 		return b.folded("schema", named)
 	}
 	b.mark("schema", fields)
-	b.imply(fields, func(path string) model.Model {
-		return &model.Schema{Name: owner, Fields: b.schemaFields(path, clause, fields)}
-	})
+	b.implySchema(owner, clause, fields)
 	return owner
+}
+
+func (b *builder) implySchema(name, clause string, fields nspl.IFieldListContext) {
+	b.imply(fields, func(path string) model.Model {
+		return &model.Schema{Name: name, Fields: b.schemaFields(path, clause, fields)}
+	})
+}
+
+// fieldsSource builds FROM CLIENT with the schema that it implies.
+func (b *builder) fieldsSource(owner string, tree nspl.IFieldsSourceContext) model.Source {
+	b.implySchema(owner, "FROM CLIENT", tree.FieldList())
+	return b.fromClient("source", owner, tree)
+}
+
+// guestTarget reads the relay of a guest's route, with the fields that INTO lists.
+func (b *builder) guestTarget(path string, tree nspl.IWasmRouteContext) string {
+	relay := b.target(path, tree)
+	if fields := tree.FieldList(); fields != nil {
+		b.openRoute(path).Fields = b.schemaFields(join(path, "relay"), "INTO", fields)
+	}
+	return relay
 }
 
 // ownBranching reads the branch of a processor, which is that of its first input unless it is written.

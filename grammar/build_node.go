@@ -169,10 +169,12 @@ func (b *builder) wasm(tree nspl.ICreateWasmContext, detached bool) model.Model 
 	inputs, collect := b.inputs("", tree.Inputs())
 	b.markToken("file", tree.QUOTED())
 	b.flag("global_error", tree.GLOBAL())
-	fuel := b.count("max_fuel", tree.Count())
-	memory := b.byteSize("max_memory", tree.ByteSize())
+	ofFuel, maxFuel := filled(b, tree.GuestFuel(), &nspl.DefaultGuestFuel)
+	ofMemory, maxMemory := filled(b, tree.GuestMemory(), &nspl.DefaultGuestMemory)
+	fuel := ofFuel.count("max_fuel", maxFuel.Count())
+	memory := ofMemory.byteSize("max_memory", maxMemory.ByteSize())
 	if memory.Text != "" && memory.Bytes == 0 {
-		b.invalid("size", tree.ByteSize(), quantity.ErrZero)
+		b.invalid("size", maxMemory.ByteSize(), quantity.ErrZero)
 	}
 	result := &model.WASMProcessor{
 		Name: b.folded("name", tree.FreshName()), Detached: detached,
@@ -186,7 +188,7 @@ func (b *builder) wasm(tree nspl.ICreateWasmContext, detached bool) model.Model 
 		at := list("", "routes", i)
 		b.mark(at, route)
 		result.Routes = append(result.Routes, model.GuestRoute{
-			Relay: b.folded(join(at, "relay"), route.RelayRef()),
+			Relay: b.guestTarget(at, route),
 			Set:   b.set(at, route.SetClause()), Where: b.where(join(at, "where"), route.WhereClause()),
 			MessageError: b.messageError(join(at, "message_error"), route.MessageError()),
 		})

@@ -40,6 +40,10 @@ func (b shows) VisitErrors(tree nspl.IShowStatementContext) statement.Statement 
 	return &statement.ShowErrors{Format: b.build.format(tree.FormatSelector())}
 }
 
+func (b shows) VisitText(tree nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowText{Format: b.build.format(tree.FormatSelector())}
+}
+
 func (b shows) VisitClusterStatus(tree nspl.IShowStatementContext) statement.Statement {
 	return &statement.ShowClusterStatus{Format: b.build.format(tree.FormatSelector())}
 }

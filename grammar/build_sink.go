@@ -46,6 +46,10 @@ func (b *builder) emitTarget(result *model.Emitter, tree nspl.IEmitTargetContext
 	}
 	if batch := tree.ClientBatch(); batch != nil {
 		result.Batch = b.clientBatch(batch)
+	} else if _, is := result.Sink.(*model.ClientSink); is {
+		b.abbreviated()
+		of, usual := filled(b, batch, &nspl.DefaultClientBatch)
+		result.Batch = of.clientBatch(usual)
 	}
 }
 
@@ -75,6 +79,11 @@ func (b emitTargets) VisitHttpSinkWithoutBody(tree nspl.IEmitTargetContext) mode
 
 func (b emitTargets) VisitClientSink(tree nspl.IEmitTargetContext) model.Sink {
 	return b.build.clientSink("sink", tree.ClientSink())
+}
+
+func (b emitTargets) VisitDerivedSink(tree nspl.IEmitTargetContext) model.Sink {
+	b.build.abbreviated().Schema = true
+	return b.build.toClient("sink", b.result.Name, tree.DerivedSink())
 }
 
 // codecSink builds a sink whose payloads a codec encodes.
@@ -405,11 +414,12 @@ func (b *builder) httpSink(path string, tree nspl.IHttpSinkContext) model.Sink {
 }
 
 func (b *builder) clientSink(path string, tree nspl.IClientSinkContext) *model.ClientSink {
+	return b.toClient(path, b.folded(join(path, "schema"), tree.SchemaRef()), tree)
+}
+
+func (b *builder) toClient(path, schema string, tree clientTerms) *model.ClientSink {
 	b.mark(path, tree)
-	return &model.ClientSink{
-		Schema: b.folded(join(path, "schema"), tree.SchemaRef()), Users: b.requiredUsers(path, tree.RequiredUsers()),
-		Mode: b.sinkMode(join(path, "mode"), nil, tree.AckMode()),
-	}
+	return &model.ClientSink{Schema: schema, Users: b.requiredUsers(path, tree.RequiredUsers()), Mode: b.sinkMode(join(path, "mode"), nil, tree.AckMode())}
 }
 
 func (b *builder) clientBatch(tree nspl.IClientBatchContext) *model.ClientBatch {

@@ -24,6 +24,8 @@ func (b *builder) ingestor(tree nspl.ICreateIngestorContext) model.Model {
 	source := origin.GetChild(0)
 	if client := origin.ClientSource(); client != nil {
 		result.Source = b.clientSource("source", client)
+	} else if fields := origin.FieldsSource(); fields != nil {
+		result.Source = b.fieldsSource(result.Name, fields)
 	} else if path := origin.PathSource(); path != nil {
 		result.Source = b.pathSource(result.Name, path)
 	} else {
@@ -313,9 +315,20 @@ func (b *builder) quality(path string, tree nspl.IUnsignedContext, highest uint8
 	return uint8(level), true
 }
 
+// clientTerms is FROM CLIENT or TO CLIENT, however it gets its schema.
+type clientTerms interface {
+	antlr.ParserRuleContext
+	RequiredUsers() nspl.IRequiredUsersContext
+	AckMode() nspl.IAckModeContext
+}
+
 func (b *builder) clientSource(path string, tree nspl.IClientSourceContext) model.Source {
+	return b.fromClient(path, b.folded(join(path, "schema"), tree.SchemaRef()), tree)
+}
+
+func (b *builder) fromClient(path, schema string, tree clientTerms) model.Source {
 	b.mark(path, tree)
-	result := &model.ClientSource{Schema: b.folded(join(path, "schema"), tree.SchemaRef()), Users: b.requiredUsers(path, tree.RequiredUsers())}
+	result := &model.ClientSource{Schema: schema, Users: b.requiredUsers(path, tree.RequiredUsers())}
 	at := join(path, "mode")
 	switch mode := b.ackMode(at, tree.AckMode()).(type) {
 	case *model.SinkAckParallel:

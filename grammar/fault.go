@@ -49,6 +49,9 @@ func (r *reader) syntaxFault(tokens []antlr.Token, rule, stopped int) failure.Fa
 	if fault.Suggestion = domestic(r.text, token.GetStart()); fault.Suggestion == "" && nspl.IsWord(token.GetTokenType()) {
 		fault.Suggestion = suggestion(r.text[token.GetStart():token.GetStop()+1], detail)
 	}
+	if fault.Suggestion == "" {
+		fault.Suggestion = r.slip(vagueSlips(), tokens, detail)
+	}
 	return fault
 }
 

@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -10,12 +11,19 @@ import (
 	"nervix/grammar/follow"
 )
 
+const (
+	derivingSteps = "CREATE JUNCTION name FROM relay INTO result SET field = … for single rows, CREATE WINDOW PROCESSOR for GROUP BY, or CREATE JOIN"
+	enteringRows  = "CREATE INGESTOR name FROM ENDPOINT '/path' DECODE JSON (field TYPE, …) INTO relay, by which rows enter"
+	joinForm      = "CREATE JOIN name FROM a WITH b ON k = right.k MATCH LATEST ON MISSING NULL INTO result"
+)
+
 // openings are the first words of statements of SQL, with what NSPL writes instead. The first that fits counts.
 var openings = []struct {
 	words   []string
 	instead string
 }{
-	{[]string{"SELECT"}, "CREATE SUBSCRIPTION name TO relay WHERE …, which shows the rows of a relay, or CREATE JUNCTION, which derives rows"},
+	{[]string{"SELECT"}, "CREATE SUBSCRIPTION name TO relay WHERE …, which shows the rows of a relay, or " + derivingSteps},
+	{[]string{"WITH"}, "a step for each part of the query: " + derivingSteps},
 	{[]string{"INSERT", "COPY"}, "CREATE INGESTOR, by which rows enter a relay from an endpoint or a broker"},
 	{[]string{"UPDATE"}, "CREATE JUNCTION … TO relay INHERIT ALL SET field = …, which rewrites rows as they pass"},
 	{[]string{"DELETE FROM"}, "CREATE JUNCTION … TO relay INHERIT ALL WHERE …, which filters rows as they pass"},
@@ -27,8 +35,15 @@ var openings = []struct {
 		},
 		"SHOW MODELS",
 	},
-	{[]string{"CREATE TABLE", "CREATE STREAM"}, "CREATE SCHEMA s (field TYPE, …) and then CREATE RELAY name SCHEMA s UNBRANCHED"},
-	{[]string{"CREATE VIEW", "CREATE MATERIALIZED VIEW"}, "CREATE JUNCTION, which derives the rows of one relay from those of others"},
+	{[]string{"CREATE TABLE", "CREATE STREAM"}, "CREATE RELAY name (field TYPE, …), or " + enteringRows},
+	{[]string{"CREATE SOURCE"}, enteringRows},
+	{[]string{"CREATE SINK"}, "CREATE EMITTER name FROM relay TO …"},
+	{[]string{"CREATE FUNCTION", "CREATE MACRO"}, "CREATE UDF name ARGS (x F64) RETURNS F64 AS x * 2, which is called as udf::name(x)"},
+	{
+		[]string{"CREATE LEFT", "CREATE RIGHT", "CREATE INNER", "CREATE OUTER", "CREATE FULL", "CREATE ASOF", "CREATE LOOKUP"},
+		joinForm + ", in which ON MISSING NULL makes a left join and ON MISSING DROP an inner one",
+	},
+	{[]string{"CREATE VIEW", "CREATE MATERIALIZED VIEW"}, derivingSteps},
 	{[]string{"CREATE DATABASE"}, "CREATE DOMAIN"},
 	{[]string{"DROP DATABASE"}, "DROP DOMAIN"},
 	{[]string{"DROP TABLE", "DROP STREAM"}, "DROP RELAY"},
@@ -83,7 +98,7 @@ func (r *reader) habit(tokens []antlr.Token, expected []follow.Item) string {
 	if words[r.mistake] == "IN" && slices.Contains(words[max(0, r.mistake-4):r.mistake], "WIDTH") && expects(expected, nspl.NsplLexerEMIT) {
 		return "WIDTH DAY, WEEK, MONTH or YEAR without a number, directly followed by IN"
 	}
-	return fieldHabit(words[r.mistake:], expected)
+	return cmp.Or(r.slip(slips(), tokens, expected), fieldHabit(words[r.mistake:], expected))
 }
 
 // opening finds the statement of SQL within whose first words the mistake lies.

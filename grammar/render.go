@@ -75,7 +75,12 @@ func wireSchema(format, name string, mode model.WireMode, fields string) string 
 }
 
 func jsonField(f model.WireJSONField) string {
-	return f.Name + " " + f.Type.String() + when(f.Optional, " OPTIONAL") + renderNamed(f.External) + program(" PATH ", f.Path) + when(f.Rest, " REST")
+	return f.Name + " " + f.Type.String() + when(f.Optional, " OPTIONAL") + renderPlace(f)
+}
+
+// renderPlace renders where a field stands in its record, with a leading blank.
+func renderPlace(f model.WireJSONField) string {
+	return renderNamed(f.External) + program(" PATH ", f.Path) + when(f.Rest, " REST")
 }
 
 func avroField(f model.WireAVROField) string {
@@ -102,14 +107,25 @@ func (r renderer) VisitCodec(m *model.Codec) string {
 	case *model.WireProtobuf:
 		jaq = transformation(wire.Transformation)
 	}
-	encodings := each(m.Encodings, ", ", func(field string) string { return field + " AS RFC3339" })
-	epochs := each(m.Epochs, ", ", func(e model.EpochEncoding) string { return e.Field + " AS EPOCH" + when(e.Milliseconds, "_MS") })
-	dates := each(m.Dates, ", ", func(field string) string { return field + " AS DATE" })
-	decimals := each(m.Decimals, ", ", func(e model.DecimalEncoding) string { return fmt.Sprintf("%s AS DECIMAL %d", e.Field, e.Places) })
-	for _, rules := range []string{epochs, dates, decimals} {
-		encodings += when(encodings != "" && rules != "", ", ") + rules
+	return "CREATE CODEC " + m.Name + " FROM " + model.VisitCodecWire(m.Wire, r) + " TO SCHEMA " + m.Schema + jaq +
+		prefixed(" ENCODE ", strings.Join(encodingRules(m), ", "))
+}
+
+// encodingRules renders each field of ENCODE with its encoding.
+func encodingRules(m *model.Codec) (rules []string) {
+	for _, field := range m.Encodings {
+		rules = append(rules, field+" AS RFC3339")
 	}
-	return "CREATE CODEC " + m.Name + " FROM " + model.VisitCodecWire(m.Wire, r) + " TO SCHEMA " + m.Schema + jaq + prefixed(" ENCODE ", encodings)
+	for _, e := range m.Epochs {
+		rules = append(rules, e.Field+" AS EPOCH"+when(e.Milliseconds, "_MS"))
+	}
+	for _, field := range m.Dates {
+		rules = append(rules, field+" AS DATE")
+	}
+	for _, e := range m.Decimals {
+		rules = append(rules, fmt.Sprintf("%s AS DECIMAL %d", e.Field, e.Places))
+	}
+	return rules
 }
 
 func transformation(t model.Transformation) string {
@@ -179,8 +195,11 @@ func (renderer) VisitVhost(m *model.Vhost) string {
 // VisitEndpoint renders CREATE ENDPOINT.
 func (renderer) VisitEndpoint(m *model.Endpoint) string {
 	return "CREATE ENDPOINT " + m.Name + " ON " + m.Vhost + " PATH " + quote(m.Path) + " TYPE " + m.Type.String() +
-		prefixed(" WITH SIGNALING PROTOCOL ", m.Signaling) +
-		when(m.Requires != model.CredentialNone, " REQUIRE "+m.Requires.Text()) + prefixed(" FROM ", strings.Join(m.Users, ", ")) + renderSignature(m.Signature)
+		prefixed(" WITH SIGNALING PROTOCOL ", m.Signaling) + renderRequirement(m)
+}
+
+func renderRequirement(m *model.Endpoint) string {
+	return when(m.Requires != model.CredentialNone, " REQUIRE "+m.Requires.Text()) + prefixed(" FROM ", strings.Join(m.Users, ", ")) + renderSignature(m.Signature)
 }
 
 func renderSignature(m *model.EndpointSignature) string {

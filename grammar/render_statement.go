@@ -15,7 +15,7 @@ const hiddenPassword = "'<masked>'"
 // RenderStatement writes a statement in canonical form, ending with a semicolon. Parsing it gives
 // an equal statement, with two exceptions: the password of a user is hidden, and the entity
 // prefix of an ingestor, which says nothing that the ingestor does not, is left out. A created
-// client shows its configuration.
+// client shows its configuration, and so may the text of a domain.
 func RenderStatement(s statement.Statement) string {
 	return statement.VisitStatement(s, renderer{}) + ";"
 }
@@ -87,6 +87,11 @@ func (renderer) VisitCreateDomain(s *statement.CreateDomain) string {
 // VisitAlterDomain renders ALTER DOMAIN.
 func (renderer) VisitAlterDomain(s *statement.AlterDomain) string {
 	return "ALTER DOMAIN SET PLACEMENT " + s.Placement.Text()
+}
+
+// VisitSetDomainText renders ALTER DOMAIN SET TEXT.
+func (renderer) VisitSetDomainText(s *statement.SetDomainText) string {
+	return s.Form() + " " + quote(s.Text)
 }
 
 // VisitCreateUser renders CREATE USER without its password.
@@ -189,6 +194,11 @@ func (renderer) VisitShowTraffic(s *statement.ShowTraffic) string {
 
 // VisitShowErrors renders SHOW ERRORS.
 func (renderer) VisitShowErrors(s *statement.ShowErrors) string {
+	return s.Form() + formatted(s.Format)
+}
+
+// VisitShowText renders SHOW TEXT.
+func (renderer) VisitShowText(s *statement.ShowText) string {
 	return s.Form() + formatted(s.Format)
 }
 

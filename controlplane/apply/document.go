@@ -6,6 +6,7 @@ import (
 	"nervix/controlplane/inspect/diagram"
 	"nervix/controlplane/registry"
 	"nervix/generated/document"
+	"nervix/generated/failure"
 	"nervix/generated/statement"
 	"nervix/grammar"
 	"nervix/grammar/linebreak"
@@ -31,6 +32,17 @@ func (p *Plan) Document(revision uint64) *document.Plan {
 		}
 	}
 	return d
+}
+
+// AddKeep adds to the document the statement that keeps the text, or why there is none. Kept is what the domain has now.
+func (p *Plan) AddKeep(d *document.Plan, kept string) {
+	text := p.Text()
+	if err := Keepable(p.file.Domain, text); err != nil {
+		w := failure.Project(err)[0]
+		d.Warnings = append(d.Warnings, document.Warning{Code: string(w.Code), Message: w.Message, Hint: w.Hint, Span: document.Span{Line: 1}})
+	} else if text != kept {
+		d.Keep = grammar.RenderStatement(&statement.SetDomainText{Text: text})
+	}
 }
 
 // Draft returns the graph of a file by itself. Whatever it takes from a server, such as resources and masked values, counts as there.

@@ -31,6 +31,9 @@ type File struct {
 	// uploads has the directories of each declared resource, in written order.
 	uploads map[string][]string
 	models  []grammar.Parsed
+	// folders has the places of those uploads, and unused those of the statements that are skipped or reverted.
+	folders map[string][]grammar.Span
+	unused  []grammar.Span
 }
 
 // Locate returns where the directory lies that an upload at an offset of the text names.
@@ -48,11 +51,11 @@ func Read(text, selected string, locate Locate) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	statements, err := committed(request.Statements)
+	f := &File{Domain: selected, text: text, locate: locate, uploads: map[string][]string{}, folders: map[string][]grammar.Span{}}
+	statements, err := f.committed(request.Statements)
 	if err != nil {
 		return nil, err
 	}
-	f := &File{Domain: selected, text: text, locate: locate, uploads: map[string][]string{}}
 	for _, parsed := range statements {
 		if err := f.take(parsed); err != nil {
 			parsed.Spans.Resolve(err)
@@ -77,7 +80,7 @@ func Unified(text string) string {
 }
 
 // committed returns the statements without the marks of transactions, and without those that are reverted.
-func committed(all []grammar.Parsed) (kept []grammar.Parsed, _ error) {
+func (f *File) committed(all []grammar.Parsed) (kept []grammar.Parsed, _ error) {
 	var begin *grammar.Parsed
 	first := 0
 	for i, parsed := range all {
@@ -92,6 +95,9 @@ func committed(all []grammar.Parsed) (kept []grammar.Parsed, _ error) {
 				return nil, refused(parsed, "no transaction was begun")
 			}
 			if _, reverts := parsed.Statement.(*statement.Revert); reverts {
+				for _, reverted := range kept[first:] {
+					f.unused = append(f.unused, spanOf(reverted))
+				}
 				kept = kept[:first]
 			}
 			begin = nil
@@ -103,6 +109,10 @@ func committed(all []grammar.Parsed) (kept []grammar.Parsed, _ error) {
 		return nil, refused(*begin, "it ends inside this transaction")
 	}
 	return kept, nil
+}
+
+func spanOf(parsed grammar.Parsed) grammar.Span {
+	return grammar.Span{Start: parsed.Start, End: parsed.End}
 }
 
 func refused(at grammar.Parsed, reason string) error {
@@ -135,9 +145,12 @@ func (f *File) take(parsed grammar.Parsed) error {
 			directory = f.locate(directory, parsed.Start)
 		}
 		f.uploads[s.Name] = append(f.uploads[s.Name], directory)
+		f.folders[s.Name] = append(f.folders[s.Name], spanOf(parsed))
 	case *statement.DropResource:
 		delete(f.uploads, s.Name)
+		delete(f.folders, s.Name)
 	default:
+		f.unused = append(f.unused, spanOf(parsed))
 		if !slices.Contains(f.Skipped, s.Form()) {
 			f.Skipped = append(f.Skipped, s.Form())
 		}

@@ -37,6 +37,8 @@ type Plan struct {
 
 	file   *File
 	target *registry.Graph
+	// versions has those of the server for the uploads of the file.
+	versions numbering
 	// makers has the statement that makes each model of the target.
 	makers map[model.Key]*grammar.Parsed
 	// emptied counts the last of the discards, which only the START causes.
@@ -67,7 +69,7 @@ func NewPlan(f *File, present *Domain) (*Plan, error) {
 		return nil, err
 	}
 	target := candidate.Graph
-	p.target, p.makers = target, f.makers(candidate.Outcomes)
+	p.target, p.makers, p.versions = target, f.makers(candidate.Outcomes), versions
 	for _, parsed := range f.models {
 		if create, is := parsed.Statement.(*statement.CreateModel); is {
 			warnings := check.ModelWarnings(target, create)

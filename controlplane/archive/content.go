@@ -111,6 +111,8 @@ type Domain struct {
 	Groups       []Group    `json:"consumer_groups,omitempty"`
 	// Unsent counts the rows that waited for a sink or a consumer at the cut, and that the archive lacks.
 	Unsent uint64 `json:"unsent,omitempty"`
+	// Text is record.Domain.Text. Like the definitions, it holds CONFIG values.
+	Text string `json:"text,omitempty"`
 }
 
 // Clock is that of a paced domain that ran; see record.DomainClock.

@@ -147,6 +147,7 @@ func (c *cut) describe(places []archive.Place) error {
 	taken := &archive.Domain{
 		Cut: archive.Cut{Domain: c.domain, Revision: r.Revision, Cut: c.kind}, Models: strings.Join(lines, "\n") + "\n",
 		Running: d.Running(), StartVersion: r.StartVersion, Clock: (*archive.Clock)(r.Clock), Origin: (*archive.Origin)(r.Origin), Places: places,
+		Text: r.Text,
 	}
 	_, graph, err := definitions(taken, c.domain)
 	if err != nil || !slices.EqualFunc(graph.Models(), d.Schedule.Models, model.EqualModel) {

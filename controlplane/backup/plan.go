@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"nervix/controlplane/apply"
 	"nervix/controlplane/archive"
 	"nervix/controlplane/fileset"
 	"nervix/controlplane/registry"
@@ -150,6 +151,9 @@ func (p *Plan) add(ctx context.Context, from *archive.Domain, name string) error
 		Name: name, Pace: declared.Pace, Placement: declared.Placement, StartVersion: from.StartVersion, Origin: (*record.SourceOrigin)(from.Origin),
 		Revision: from.Cut.Revision,
 	}}
+	if p.view().Raised() {
+		d.record.Text = apply.Renamed(from.Text, name)
+	}
 	if from.StartVersion > 0 {
 		d.record.Status = record.DomainStatusStopped
 	}

@@ -196,6 +196,8 @@ func (e effects) VisitDescribeRelocation(s *statement.DescribeRelocation) error 
 // A script tells nothing that the following statements could get wrong.
 
 func (effects) VisitAlterDomain(*statement.AlterDomain) error             { return nil }
+func (effects) VisitSetDomainText(*statement.SetDomainText) error         { return nil }
+func (effects) VisitShowText(*statement.ShowText) error                   { return nil }
 func (effects) VisitShowClusterStatus(*statement.ShowClusterStatus) error { return nil }
 func (effects) VisitShowPlacements(*statement.ShowPlacements) error       { return nil }
 func (effects) VisitShowModels(*statement.ShowModels) error               { return nil }

@@ -50,7 +50,7 @@ func (r *Checker) warn() {
 // ModelWarnings returns the warnings about the model of a statement in a graph, each with its path; nil for none.
 func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 	m := create.Model
-	if whole, exists := graph.Find(m.ModelKey()); exists && (create.Short != nil || create.OpenMode || contract.LacksKey(m)) {
+	if whole, exists := graph.Find(m.ModelKey()); exists && (create.Short != nil || create.OpenMode || contract.MayLack(m)) {
 		m = whole
 	}
 	all := slices.Concat(unsetFields(graph, m), versionWarnings(graph, m), joinWarnings(graph, m))

@@ -2,8 +2,6 @@ package frontend
 
 import (
 	"context"
-	"errors"
-	"strings"
 
 	"nervix/controlplane/access"
 	"nervix/controlplane/apply"
@@ -71,23 +69,23 @@ func (c *conversation) Plan(ctx context.Context, text, domain string) (wire.Resu
 	if err := c.permit(file.Domain, &statement.ShowCreateDomain{Name: file.Domain}); err != nil {
 		return wire.Result{}, err
 	}
-	lines, err := c.script(view, file.Domain)
-	if err != nil && !errors.Is(err, failure.CodeUnknownDomain) {
-		return wire.Result{}, err
-	}
-	present, err := apply.DomainOf(file.Domain, strings.Join(lines, "\n"))
+	present, err := c.present(view, file.Domain)
 	if err != nil {
 		return wire.Result{}, err
 	}
-	present.Upgrading = !view.Raised()
 	plan, err := apply.NewPlan(file, present)
 	if err != nil {
 		return wire.Result{}, err
 	}
 	var revision uint64
+	var kept string
 	if d, err := view.Domain(file.Domain); err == nil {
-		revision = d.Record.Revision
+		revision, kept = d.Record.Revision, d.Record.Text
 	}
-	encoded, err := encode(plan.Document(revision))
+	planned := plan.Document(revision)
+	if view.Raised() && access.Holds(view, c.peer.User, statement.RightChange, file.Domain) {
+		plan.AddKeep(planned, kept)
+	}
+	encoded, err := encode(planned)
 	return wire.Result{Document: encoded, Transaction: c.binding()}, err
 }

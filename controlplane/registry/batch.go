@@ -82,7 +82,7 @@ func (b *batch) VisitCreateModel(s *statement.CreateModel) Outcome {
 	switch {
 	case s.Short == nil && exists && model.EqualModel(before, after):
 		return Outcome{Key: key, Replaced: true, Unchanged: true}
-	case s.Short != nil || contract.LacksKey(after):
+	case s.Short != nil || contract.MayLack(after):
 		return Outcome{Key: key, Replaced: exists, Implied: b.leaveOpen(s, before, after)}
 	}
 	b.put(key, after)

@@ -6,7 +6,6 @@ import (
 	"iter"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"nervix/controlplane/registry/bounds"
@@ -63,14 +62,10 @@ func (b *batch) leaveOpen(s *statement.CreateModel, before, after model.Model) (
 	return implied
 }
 
-// constantModels returns the implied models that the text alone gives.
-func constantModels(s *statement.CreateModel) (all []contract.Implied) {
-	if s.Short != nil {
-		for i, m := range s.Short.Implied {
-			all = append(all, contract.Implied{Model: m, Path: "implied[" + strconv.Itoa(i) + "]"})
-		}
-	}
-	return all
+// constantModels returns the implied models that depend on no other.
+func constantModels(s *statement.CreateModel) []contract.Implied {
+	constant, _ := contract.Declared(s.Model, s.Short)
+	return constant
 }
 
 func lacksVhost(m model.Model) bool {
@@ -80,6 +75,9 @@ func lacksVhost(m model.Model) bool {
 
 // localhost is the host name of an endpoint that names no vhost, and the name of the vhost that is made for it.
 const localhost = "localhost"
+
+// Localhost returns the vhost that is made for such an endpoint.
+func Localhost() *model.Vhost { return &model.Vhost{Name: localhost, Hosts: []string{localhost}} }
 
 // Hosted returns the endpoint that a statement implies without a vhost, on the one that has localhost. Where none of the models
 // is that one, a new vhost comes first.
@@ -96,7 +94,7 @@ func Hosted(s *statement.CreateModel, models iter.Seq2[model.Key, model.Model]) 
 		}
 		if endpoint.Vhost == "" {
 			endpoint.Vhost = localhost
-			all = append(all, contract.Implied{Model: &model.Vhost{Name: localhost, Hosts: []string{localhost}}, Path: each.Path})
+			all = append(all, contract.Implied{Model: Localhost(), Path: each.Path})
 		}
 		all = append(all, contract.Implied{Model: endpoint, Path: each.Path})
 	}
@@ -119,6 +117,10 @@ func (b *batch) imply(o *openModel, implied contract.Implied, changes []Implicat
 			conflict.Advice = "another clause of this statement implies that one; give the step or the relay another name"
 		} else if b.models.has(model.Key{Kind: model.KindRelay, Name: key.Name}) && strings.HasPrefix(implied.Path, "routes") {
 			conflict.Advice = "TO " + key.Name + " INHERIT ALL sends to the relay that exists; INTO needs another name"
+		} else if owner := o.create.Model.ModelKey(); key.Kind == model.KindSchema && key.Name == owner.Name && owner.Kind != model.KindRelay {
+			conflict.Advice = "its fields are stored under the name of the " + owner.Kind.Text() + ", so give that a name which no relay or schema has"
+		} else if key.Kind == model.KindSchema && strings.HasPrefix(implied.Path, "routes") {
+			conflict.Advice = "INTO stores the fields under the name of the relay, so give that a name which no other step or schema has"
 		}
 		b.fail(o, violated(o.create.Model.ModelKey(), implied.Path, conflict))
 		return changes
@@ -175,7 +177,8 @@ func (b *batch) close(o *openModel) {
 		return
 	}
 	outcome := &b.outcomes[o.position-1]
-	for _, each := range append(Hosted(o.create, b.models.all()), derived...) {
+	_, held := contract.Declared(o.create.Model, o.create.Short)
+	for _, each := range slices.Insert(derived, len(held), Hosted(o.create, b.models.all())...) {
 		if excess, exceeds := errors.AsType[failure.Placed](bounds.Check(&statement.CreateModel{Model: each.Model})); exceeds {
 			b.fail(o, violated(key, each.Path, excess))
 		} else {
@@ -205,7 +208,8 @@ type awaited struct {
 
 func (a awaited) Find(key model.Key) (model.Model, bool) {
 	m, exists := a.models.find(key)
-	if !exists || a.open.outdated[key] != nil {
+	// A step that is named like its input reads the schema of that name, and leaves it as it is.
+	if by := a.open.outdated[key]; !exists || by != nil && (by != a.by || key.Kind != model.KindSchema) {
 		a.open.waiting[key] = append(a.open.waiting[key], a.by)
 		return nil, false
 	}
@@ -267,7 +271,7 @@ func (b *batch) lacks(o *openModel, promised map[model.Key]bool) (found []*viola
 	for _, reference := range contract.References(o.create.Model) {
 		target := model.Key{Kind: reference.Kind, Name: reference.Name}
 		if !b.models.has(target) && target.Kind != model.KindResource && !promised[target] && !slices.Contains(own, target) {
-			found = append(found, violated(key, reference.Path, b.unknown(key, target)))
+			found = append(found, violated(key, reference.Path, b.unknown(o.create.Model, reference)))
 		}
 	}
 	return found
@@ -282,35 +286,26 @@ func Implied(s *statement.CreateModel) (keys []model.Key) {
 }
 
 // Expand returns the models that a statement stands for among others, as far as they can be told. Its own comes last.
-func Expand(s *statement.CreateModel, others map[model.Key]model.Model) (all []model.Model) {
-	own := overlay{models: others}
-	for _, each := range append(constantModels(s), Hosted(s, maps.All(others))...) {
-		if !lacksVhost(each.Model) {
-			own.over = append(own.over, each.Model)
-		}
-	}
+// Whole is false if some part has stayed open.
+func Expand(s *statement.CreateModel, others map[model.Key]model.Model) (all []model.Model, whole bool) {
+	implied := slices.DeleteFunc(append(constantModels(s), Hosted(s, maps.All(others))...), func(each contract.Implied) bool { return lacksVhost(each.Model) })
 	m, derived := s.Model, []contract.Implied(nil)
-	if s.Short != nil || contract.LacksKey(m) {
-		m, derived = contract.Complete(m, s.Short, own, &violation.Report{})
+	if s.Short != nil || contract.MayLack(m) {
+		m, derived = contract.Complete(m, s.Short, contract.Overlay{Over: implied, Models: byKey(others)}, &violation.Report{})
 	}
-	all = own.over
-	for _, each := range derived {
+	if m == nil {
+		_, derived = contract.Declared(s.Model, s.Short)
+	}
+	for _, each := range append(implied, derived...) {
 		all = append(all, each.Model)
 	}
-	return append(all, cmp.Or(m, s.Model))
+	return append(all, cmp.Or(m, s.Model)), m != nil
 }
 
-// overlay finds some models before all others.
-type overlay struct {
-	over   []model.Model
-	models map[model.Key]model.Model
-}
+type byKey map[model.Key]model.Model
 
-func (o overlay) Find(key model.Key) (model.Model, bool) {
-	if at := slices.IndexFunc(o.over, func(m model.Model) bool { return m.ModelKey() == key }); at >= 0 {
-		return o.over[at], true
-	}
-	m, exists := o.models[key]
+func (models byKey) Find(key model.Key) (model.Model, bool) {
+	m, exists := models[key]
 	return m, exists
 }
 

@@ -152,20 +152,6 @@ func (b *batch) references(report *violation.Report, m model.Model) {
 		if b.base.models.has(target) && !b.touched[report.Key] {
 			continue
 		}
-		report.Add(reference.Path, b.unknown(report.Key, target))
-	}
-}
-
-// unknown names a missing model, or the model of another kind that has its name.
-func (b *batch) unknown(referrer, target model.Key) failure.Placed {
-	for kind := model.KindSchema; kind.Valid(); kind++ {
-		if b.models.has(model.Key{Kind: kind, Name: target.Name}) {
-			return &failure.WrongReferenceKind{
-				Referrer: violation.Owner(referrer), Kind: target.Kind.Text(), Model: target.Name, Found: kind.Text(),
-			}
-		}
-	}
-	return &failure.UnknownReference{
-		Referrer: violation.Owner(referrer), Kind: target.Kind.Text(), Model: target.Name, Suggestion: b.graph.suggest(target),
+		report.Add(reference.Path, b.unknown(m, reference))
 	}
 }

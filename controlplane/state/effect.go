@@ -6,6 +6,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/machine"
+	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/statement"
 )
@@ -47,6 +48,11 @@ func (e *effects) VisitModelChange(c *record.ModelChange) error {
 	d, err := e.target(c.Domain, c.Base)
 	if err != nil {
 		return err
+	}
+	if d.Record.Text != "" && touches(c, model.KindClient) {
+		// The text must not outlive a CONFIG value that it holds.
+		d = &Domain{Record: d.Record.Clone(), Schedule: d.Schedule}
+		d.Record.Text = ""
 	}
 	return e.changeModels(d, c)
 }
@@ -147,6 +153,17 @@ func (e *effects) VisitDomainAlteration(c *record.DomainAlteration) error {
 	}
 	r := d.Record.Clone()
 	r.Placement, r.Revision, r.Nodes = c.Placement, e.change(), c.Nodes
+	return e.putDomain(r, d.Schedule.Models)
+}
+
+// VisitTextChange stores the text of a domain. Nothing is planned or installed from it, so the revisions stay.
+func (e *effects) VisitTextChange(c *record.TextChange) error {
+	d, err := e.target(c.Domain, c.Base)
+	if err != nil {
+		return err
+	}
+	r := d.Record.Clone()
+	r.Text = c.Text
 	return e.putDomain(r, d.Schedule.Models)
 }
 

@@ -132,9 +132,13 @@ func (w *work) applyModels(d *record.Domain, old []model.Model, c *record.ModelC
 
 // servesIntake reports whether a change touches what hosts and paths are made of.
 func servesIntake(c *record.ModelChange) bool {
-	serves := func(k model.Kind) bool { return k == model.KindVhost || k == model.KindEndpoint }
-	return slices.ContainsFunc(c.Drop, func(k model.Key) bool { return serves(k.Kind) }) ||
-		slices.ContainsFunc(c.Put, func(m model.Model) bool { return serves(m.ModelKind()) })
+	return touches(c, model.KindVhost, model.KindEndpoint)
+}
+
+// touches reports whether a change stores or drops a model of some kinds.
+func touches(c *record.ModelChange, kinds ...model.Kind) bool {
+	return slices.ContainsFunc(c.Drop, func(k model.Key) bool { return slices.Contains(kinds, k.Kind) }) ||
+		slices.ContainsFunc(c.Put, func(m model.Model) bool { return slices.Contains(kinds, m.ModelKind()) })
 }
 
 // intakeHolder finds another COMMITTING transaction whose frozen steps touch hosts and paths. They

@@ -361,6 +361,16 @@ func statementAbbreviation(v *statement.Abbreviation, path string, visit func(Nu
 	for i := range v.Implied {
 		VisitModel(v.Implied[i], path+"implied["+strconv.Itoa(i)+"].", visit)
 	}
+	for i := range v.Routes {
+		statementOpenRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// statementOpenRoute visits the numbers in field order; their paths begin with path.
+func statementOpenRoute(v *statement.OpenRoute, path string, visit func(Number)) {
+	for i := range v.Fields {
+		modelSchemaField(&v.Fields[i], path+"fields["+strconv.Itoa(i)+"].", visit)
+	}
 }
 
 // statementAlterModel visits the numbers in field order; their paths begin with path.

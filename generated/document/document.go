@@ -583,6 +583,22 @@ type Plan struct {
 	Graph Graph `json:"graph"`
 	// Places: where each definition of the draft stands in the text.
 	Places List[Place] `json:"places"`
+	// Keep: the statement that keeps the text for SHOW TEXT, to be run last and outside of the
+	// transaction. It holds CONFIG values. Absent if the text is kept already, or cannot be.
+	Keep string `json:"keep,omitempty"`
+}
+
+// DomainText: a text that describes a domain as it is.
+type DomainText struct {
+	// Domain: its name.
+	Domain string `json:"domain"`
+	// Text: applying it changes no definition.
+	Text string `json:"text"`
+	// Applied: it is the text of the last apply, with its comments. Otherwise it is the short form,
+	// without START.
+	Applied bool `json:"applied"`
+	// Withheld: the user lacks CHANGE, and so gets the short form with masked CONFIG values.
+	Withheld bool `json:"withheld,omitempty"`
 }
 
 // Span: a piece of the text.

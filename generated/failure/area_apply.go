@@ -373,3 +373,62 @@ func (f *DraftTooLarge) WithCause(cause error) *DraftTooLarge {
 	f.cause = cause
 	return f
 }
+
+// TextNotKept reports: a text is too large, or does not describe the domain as it is. The models
+// stay as they are.
+//
+// Code text_not_kept, class State.
+type TextNotKept struct {
+	Domain string
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *TextNotKept) Message() string {
+	return "the text is not kept with domain '" + f.Domain + "': " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *TextNotKept) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives text_not_kept.
+func (f *TextNotKept) Code() Code {
+	return CodeTextNotKept
+}
+
+// Class gives State.
+func (f *TextNotKept) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *TextNotKept) Hint() string {
+	return "SHOW TEXT and the console give the short form of its models instead"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *TextNotKept) Fields() []Field {
+	return []Field{
+		{"Domain", f.Domain},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *TextNotKept) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *TextNotKept) Is(target error) bool {
+	return target == CodeTextNotKept || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *TextNotKept) WithCause(cause error) *TextNotKept {
+	f.cause = cause
+	return f
+}

@@ -296,6 +296,7 @@ func (f *InvalidWireName) Locate(place Place) {
 type InvalidJSONPath struct {
 	Path   string
 	Reason string
+	Advice string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -321,9 +322,12 @@ func (f *InvalidJSONPath) Class() Class {
 	return ClassValidation
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *InvalidJSONPath) Hint() string {
-	return ""
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -331,6 +335,7 @@ func (f *InvalidJSONPath) Fields() []Field {
 	return []Field{
 		{"Path", f.Path},
 		{"Reason", f.Reason},
+		{"Advice", f.Advice},
 	}
 }
 

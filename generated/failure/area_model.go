@@ -310,6 +310,7 @@ type UnknownReference struct {
 	Kind       string
 	Model      string
 	Suggestion string
+	Advice     string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -337,10 +338,10 @@ func (f *UnknownReference) Class() Class {
 
 // Hint advises what to do; it is empty when its subject fields are.
 func (f *UnknownReference) Hint() string {
-	if f.Suggestion == "" {
+	if f.Advice == "" {
 		return ""
 	}
-	return "did you mean '" + f.Suggestion + "'?"
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -350,6 +351,7 @@ func (f *UnknownReference) Fields() []Field {
 		{"Kind", f.Kind},
 		{"Model", f.Model},
 		{"Suggestion", f.Suggestion},
+		{"Advice", f.Advice},
 	}
 }
 
@@ -387,6 +389,7 @@ type WrongReferenceKind struct {
 	Kind     string
 	Model    string
 	Found    string
+	Advice   string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -412,9 +415,12 @@ func (f *WrongReferenceKind) Class() Class {
 	return ClassValidation
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *WrongReferenceKind) Hint() string {
-	return ""
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -424,6 +430,7 @@ func (f *WrongReferenceKind) Fields() []Field {
 		{"Kind", f.Kind},
 		{"Model", f.Model},
 		{"Found", f.Found},
+		{"Advice", f.Advice},
 	}
 }
 
@@ -562,9 +569,9 @@ func (f *BranchMismatch) Class() Class {
 	return ClassValidation
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *BranchMismatch) Hint() string {
-	return ""
+	return "give both the same branch where their rows enter, or put a reingestor with BRANCHED BY or UNBRANCHED between them"
 }
 
 // Fields lists the non-sensitive subject fields.

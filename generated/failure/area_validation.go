@@ -16,6 +16,7 @@ type UnknownIdentifier struct {
 	Name string
 	// Suggestion: the nearest known name, or empty.
 	Suggestion string
+	Advice     string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -43,10 +44,10 @@ func (f *UnknownIdentifier) Class() Class {
 
 // Hint advises what to do; it is empty when its subject fields are.
 func (f *UnknownIdentifier) Hint() string {
-	if f.Suggestion == "" {
+	if f.Advice == "" {
 		return ""
 	}
-	return "did you mean '" + f.Suggestion + "'?"
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -54,6 +55,7 @@ func (f *UnknownIdentifier) Fields() []Field {
 	return []Field{
 		{"Name", f.Name},
 		{"Suggestion", f.Suggestion},
+		{"Advice", f.Advice},
 	}
 }
 
@@ -266,9 +268,9 @@ func (f *MissingSet) Class() Class {
 	return ClassValidation
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *MissingSet) Hint() string {
-	return ""
+	return "give it a value, or declare it OPTIONAL"
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -611,6 +613,7 @@ type UnsupportedFunction struct {
 	// Arguments: the argument types.
 	Arguments  []string
 	Signatures []string
+	Advice     string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -638,10 +641,10 @@ func (f *UnsupportedFunction) Class() Class {
 
 // Hint advises what to do; it is empty when its subject fields are.
 func (f *UnsupportedFunction) Hint() string {
-	if len(f.Signatures) == 0 {
+	if f.Advice == "" {
 		return ""
 	}
-	return "accepted: " + strings.Join(f.Signatures, ", ")
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -650,6 +653,7 @@ func (f *UnsupportedFunction) Fields() []Field {
 		{"Function", f.Function},
 		{"Arguments", strings.Join(f.Arguments, ", ")},
 		{"Signatures", strings.Join(f.Signatures, ", ")},
+		{"Advice", f.Advice},
 	}
 }
 
@@ -898,6 +902,7 @@ type InvalidFunctionArity struct {
 	// Expected: the accepted numbers, such as `2 or 3`.
 	Expected string
 	Found    int
+	Advice   string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -923,9 +928,12 @@ func (f *InvalidFunctionArity) Class() Class {
 	return ClassValidation
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *InvalidFunctionArity) Hint() string {
-	return ""
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -934,6 +942,7 @@ func (f *InvalidFunctionArity) Fields() []Field {
 		{"Function", f.Function},
 		{"Expected", f.Expected},
 		{"Found", strconv.Itoa(f.Found)},
+		{"Advice", f.Advice},
 	}
 }
 
@@ -969,6 +978,7 @@ func (f *InvalidFunctionArity) Locate(place Place) {
 type UnsupportedFunctionContext struct {
 	Function string
 	Context  string
+	Advice   string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -994,9 +1004,12 @@ func (f *UnsupportedFunctionContext) Class() Class {
 	return ClassValidation
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *UnsupportedFunctionContext) Hint() string {
-	return ""
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -1004,6 +1017,7 @@ func (f *UnsupportedFunctionContext) Fields() []Field {
 	return []Field{
 		{"Function", f.Function},
 		{"Context", f.Context},
+		{"Advice", f.Advice},
 	}
 }
 
@@ -2102,9 +2116,9 @@ func (f *MissingAggregate) Class() Class {
 	return ClassValidation
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *MissingAggregate) Hint() string {
-	return ""
+	return "add one such as n = count(*); a deduplicator gives the distinct rows"
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -2535,9 +2549,9 @@ func (f *NestedAggregate) Class() Class {
 	return ClassValidation
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *NestedAggregate) Hint() string {
-	return ""
+	return "compute the inner one in a window of its own, and aggregate its results in a second window"
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -2604,9 +2618,12 @@ func (f *UninitializedRead) Class() Class {
 	return ClassValidation
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *UninitializedRead) Hint() string {
-	return ""
+	if f.Name == "" {
+		return ""
+	}
+	return "SET works from left to right, so assign it first; input." + f.Name + " reads the field of the input"
 }
 
 // Fields lists the non-sensitive subject fields.

@@ -33,6 +33,7 @@ const (
 	CodeDomainChanged  Code = "domain_changed"
 	CodeUnfitParameter Code = "unfit_parameter"
 	CodeDraftTooLarge  Code = "draft_too_large"
+	CodeTextNotKept    Code = "text_not_kept"
 
 	// Area backup.
 	CodeArchiveDamaged    Code = "archive_damaged"
@@ -826,6 +827,18 @@ func All() []Description {
 			Name:    "DraftTooLarge",
 			New: func() Failure {
 				return &DraftTooLarge{}
+			},
+		},
+		{
+			Area:    "apply",
+			Class:   ClassState,
+			Code:    CodeTextNotKept,
+			Hint:    "SHOW TEXT and the console give the short form of its models instead",
+			Meaning: "A text is too large, or does not describe the domain as it is. The models stay as they are.",
+			Message: "the text is not kept with domain '{Domain}': {Reason}",
+			Name:    "TextNotKept",
+			New: func() Failure {
+				return &TextNotKept{}
 			},
 		},
 		{
@@ -2359,6 +2372,7 @@ func All() []Description {
 			Area:    "declaration",
 			Class:   ClassValidation,
 			Code:    CodeInvalidJSONPath,
+			Hint:    "{Advice}",
 			Meaning: "The path into a JSON value is faulty, or does not fit its place.",
 			Message: "'{Path}' is no path that can stand here: {Reason}",
 			Name:    "InvalidJSONPath",
@@ -3903,7 +3917,7 @@ func All() []Description {
 			Area:    "model",
 			Class:   ClassValidation,
 			Code:    CodeUnknownReference,
-			Hint:    "did you mean '{Suggestion}'?",
+			Hint:    "{Advice}",
 			Meaning: "A model names another one that does not exist.",
 			Message: "{Referrer} names the unknown {Kind} '{Model}'",
 			Name:    "UnknownReference",
@@ -3915,6 +3929,7 @@ func All() []Description {
 			Area:    "model",
 			Class:   ClassValidation,
 			Code:    CodeWrongReferenceKind,
+			Hint:    "{Advice}",
 			Meaning: "A model names another one of the wrong kind.",
 			Message: "{Referrer} needs a {Kind}, but '{Model}' is a {Found}",
 			Name:    "WrongReferenceKind",
@@ -3939,6 +3954,7 @@ func All() []Description {
 			Area:    "model",
 			Class:   ClassValidation,
 			Code:    CodeBranchMismatch,
+			Hint:    "give both the same branch where their rows enter, or put a reingestor with BRANCHED BY or UNBRANCHED between them",
 			Meaning: "A node and a relay do not agree on the branch.",
 			Message: "{Referrer} needs {Expected}, but {Relay} is {Found}",
 			Name:    "BranchMismatch",
@@ -5626,7 +5642,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnknownIdentifier,
-			Hint:    "did you mean '{Suggestion}'?",
+			Hint:    "{Advice}",
 			Meaning: "An expression names a field that its scope does not have.",
 			Message: "unknown field '{Name}'",
 			Name:    "UnknownIdentifier",
@@ -5662,6 +5678,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeMissingSet,
+			Hint:    "give it a value, or declare it OPTIONAL",
 			Meaning: "A branch or error construction leaves a required field out.",
 			Message: "field '{Name}' of {Target} must be set",
 			Name:    "MissingSet",
@@ -5720,7 +5737,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedFunction,
-			Hint:    "accepted: {Signatures}",
+			Hint:    "{Advice}",
 			Meaning: "No signature of a function takes the argument types.",
 			Message: "function {Function} does not accept ({Arguments})",
 			Name:    "UnsupportedFunction",
@@ -5768,6 +5785,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeInvalidFunctionArity,
+			Hint:    "{Advice}",
 			Meaning: "A function is called with a number of arguments it does not take.",
 			Message: "function {Function} takes {Expected} arguments, found {Found}",
 			Name:    "InvalidFunctionArity",
@@ -5779,6 +5797,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedFunctionContext,
+			Hint:    "{Advice}",
 			Meaning: "A function is used where the language does not allow it.",
 			Message: "function {Function} is not available in {Context}",
 			Name:    "UnsupportedFunctionContext",
@@ -5959,6 +5978,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeMissingAggregate,
+			Hint:    "add one such as n = count(*); a deduplicator gives the distinct rows",
 			Meaning: "A window route reads no aggregate.",
 			Message: "the rows for '{Name}' need at least one aggregate",
 			Name:    "MissingAggregate",
@@ -6030,6 +6050,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeNestedAggregate,
+			Hint:    "compute the inner one in a window of its own, and aggregate its results in a second window",
 			Meaning: "Aggregates nest.",
 			Message: "aggregate {Function} must not stand inside another aggregate",
 			Name:    "NestedAggregate",
@@ -6041,6 +6062,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUninitializedRead,
+			Hint:    "SET works from left to right, so assign it first; input.{Name} reads the field of the input",
 			Meaning: "An expression reads an output field that no earlier step initialised.",
 			Message: "field '{Name}' is read before it is assigned",
 			Name:    "UninitializedRead",

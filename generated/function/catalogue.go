@@ -94,9 +94,9 @@ const (
 	RegexpReplace
 	// RegexpSubstr: first match; null when there is none.
 	RegexpSubstr
-	// Lower: ASCII letters to lower case; other text unchanged.
+	// Lower: ASCII letters to lower case; lower_unicode changes the others too.
 	Lower
-	// Upper: ASCII letters to upper case; other text unchanged.
+	// Upper: ASCII letters to upper case; upper_unicode changes the others too.
 	Upper
 	// Trim: unicode white space removed from both ends.
 	Trim
@@ -292,6 +292,12 @@ const (
 	IsNaN
 	// IsFinite: whether the number is neither infinite nor NaN.
 	IsFinite
+	// Radians: an angle of so many degrees in radians.
+	Radians
+	// Degrees: an angle of so many radians in degrees.
+	Degrees
+	// Pi: the ratio of a circle's circumference to its diameter.
+	Pi
 	// Concatenate: both texts as one. Unlike concat, it is null if either is.
 	Concatenate
 	// In: whether x equals an item; null if x is null, or if no item equals it and one is null.
@@ -326,6 +332,11 @@ const (
 	// hmac_sha256(secret('name'), text): the key is a [secret](../manual/access.md#secrets), which
 	// the step reads when it starts.
 	HMACSHA256
+	// LowerUnicode: every Unicode letter to lower case, one character for one.
+	LowerUnicode
+	// UpperUnicode: every Unicode letter to upper case, one character for one, so that ß becomes
+	// ẞ.
+	UpperUnicode
 	// DatePart: a part of the instant on the clocks of a zone: a unit, or 'dow' (Sunday is 0),
 	// 'isodow' (Sunday is 7), 'doy' or 'isoyear'. 'week' is that of ISO 8601.
 	DatePart
@@ -2856,6 +2867,58 @@ var functions = []Function{
 	},
 	{
 		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextPartition | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextRankingKey | ContextFunctionBody | ContextJoinRight | ContextJoinCondition | ContextJoinDelete | ContextJoinSet | ContextJoinWhere | ContextLatestDelete | ContextLookupKey,
+		Group:    "numbers",
+		ID:       Radians,
+		MayError: true,
+		Name:     "radians",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(num) -> F64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextPartition | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextRankingKey | ContextFunctionBody | ContextJoinRight | ContextJoinCondition | ContextJoinDelete | ContextJoinSet | ContextJoinWhere | ContextLatestDelete | ContextLookupKey,
+		Group:    "numbers",
+		ID:       Degrees,
+		MayError: true,
+		Name:     "degrees",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(num) -> F64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextPartition | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextRankingKey | ContextFunctionBody | ContextJoinRight | ContextJoinCondition | ContextJoinDelete | ContextJoinSet | ContextJoinWhere | ContextLatestDelete | ContextLookupKey,
+		Group:    "numbers",
+		ID:       Pi,
+		Name:     "pi",
+		Null:     NullNever,
+		Signatures: []Signature{
+			{
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "() -> F64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextPartition | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextRankingKey | ContextFunctionBody | ContextJoinRight | ContextJoinCondition | ContextJoinDelete | ContextJoinSet | ContextJoinWhere | ContextLatestDelete | ContextLookupKey,
 		Group:    "operators",
 		ID:       Concatenate,
 		MayError: true,
@@ -3109,6 +3172,40 @@ var functions = []Function{
 	},
 	{
 		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextPartition | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextRankingKey | ContextFunctionBody | ContextJoinRight | ContextJoinCondition | ContextJoinDelete | ContextJoinSet | ContextJoinWhere | ContextLatestDelete | ContextLookupKey,
+		Group:    "strings",
+		ID:       LowerUnicode,
+		Name:     "lower_unicode",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}},
+				Result:     Result{Kind: datatype.KindString},
+				Text:       "(STRING) -> STRING",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextPartition | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextRankingKey | ContextFunctionBody | ContextJoinRight | ContextJoinCondition | ContextJoinDelete | ContextJoinSet | ContextJoinWhere | ContextLatestDelete | ContextLookupKey,
+		Group:    "strings",
+		ID:       UpperUnicode,
+		Name:     "upper_unicode",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}},
+				Result:     Result{Kind: datatype.KindString},
+				Text:       "(STRING) -> STRING",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextPartition | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextRankingKey | ContextFunctionBody | ContextJoinRight | ContextJoinCondition | ContextJoinDelete | ContextJoinSet | ContextJoinWhere | ContextLatestDelete | ContextLookupKey,
 		Group:    "time",
 		ID:       DatePart,
 		Name:     "date_part",
@@ -3318,6 +3415,7 @@ var scalarNames = map[string]ID{
 	"date_add":          DateAdd,
 	"date_part":         DatePart,
 	"date_trunc":        DateTrunc,
+	"degrees":           Degrees,
 	"ends_with":         EndsWith,
 	"exp":               Exp,
 	"first":             ListFirst,
@@ -3349,6 +3447,7 @@ var scalarNames = map[string]ID{
 	"log2":              Log2,
 	"lookup_hash_map":   LookupHashMap,
 	"lower":             Lower,
+	"lower_unicode":     LowerUnicode,
 	"lpad":              LPad,
 	"ltrim":             LTrim,
 	"max":               ListMax,
@@ -3360,8 +3459,10 @@ var scalarNames = map[string]ID{
 	"nullif":            NullIf,
 	"parse_json":        ParseJSON,
 	"parse_time":        ParseTime,
+	"pi":                Pi,
 	"pow":               Pow,
 	"power":             Pow,
+	"radians":           Radians,
 	"read_header":       ReadHeader,
 	"read_headers":      ReadHeaders,
 	"regexp_extract":    RegexpExtract,
@@ -3406,6 +3507,7 @@ var scalarNames = map[string]ID{
 	"try_parse_time":    TryParseTime,
 	"try_strptime":      TryParseTime,
 	"upper":             Upper,
+	"upper_unicode":     UpperUnicode,
 	"url_decode":        URLDecode,
 	"url_encode":        URLEncode,
 	"uuid_v4":           UUIDV4,

@@ -75,9 +75,9 @@ type Engine[C any] interface {
 	RegexpReplace(arguments []C) (C, error)
 	// RegexpSubstr: first match; null when there is none.
 	RegexpSubstr(arguments []C) (C, error)
-	// Lower: ASCII letters to lower case; other text unchanged.
+	// Lower: ASCII letters to lower case; lower_unicode changes the others too.
 	Lower(arguments []C) (C, error)
-	// Upper: ASCII letters to upper case; other text unchanged.
+	// Upper: ASCII letters to upper case; upper_unicode changes the others too.
 	Upper(arguments []C) (C, error)
 	// Trim: unicode white space removed from both ends.
 	Trim(arguments []C) (C, error)
@@ -194,6 +194,12 @@ type Engine[C any] interface {
 	IsNaN(arguments []C) (C, error)
 	// IsFinite: whether the number is neither infinite nor NaN.
 	IsFinite(arguments []C) (C, error)
+	// Radians: an angle of so many degrees in radians.
+	Radians(arguments []C) (C, error)
+	// Degrees: an angle of so many radians in degrees.
+	Degrees(arguments []C) (C, error)
+	// Pi: the ratio of a circle's circumference to its diameter.
+	Pi(arguments []C) (C, error)
 	// Concatenate: both texts as one. Unlike concat, it is null if either is.
 	Concatenate(arguments []C) (C, error)
 	// In: whether x equals an item; null if x is null, or if no item equals it and one is null.
@@ -228,6 +234,11 @@ type Engine[C any] interface {
 	// hmac_sha256(secret('name'), text): the key is a [secret](../manual/access.md#secrets), which
 	// the step reads when it starts.
 	HMACSHA256(arguments []C) (C, error)
+	// LowerUnicode: every Unicode letter to lower case, one character for one.
+	LowerUnicode(arguments []C) (C, error)
+	// UpperUnicode: every Unicode letter to upper case, one character for one, so that ß becomes
+	// ẞ.
+	UpperUnicode(arguments []C) (C, error)
 	// DatePart: a part of the instant on the clocks of a zone: a unit, or 'dow' (Sunday is 0),
 	// 'isodow' (Sunday is 7), 'doy' or 'isoyear'. 'week' is that of ISO 8601.
 	DatePart(arguments []C) (C, error)
@@ -493,6 +504,15 @@ func Call[C any](engine Engine[C], id ID, arguments []C) (result C, known bool, 
 	case IsFinite:
 		result, err = engine.IsFinite(arguments)
 		return result, true, err
+	case Radians:
+		result, err = engine.Radians(arguments)
+		return result, true, err
+	case Degrees:
+		result, err = engine.Degrees(arguments)
+		return result, true, err
+	case Pi:
+		result, err = engine.Pi(arguments)
+		return result, true, err
 	case Concatenate:
 		result, err = engine.Concatenate(arguments)
 		return result, true, err
@@ -531,6 +551,12 @@ func Call[C any](engine Engine[C], id ID, arguments []C) (result C, known bool, 
 		return result, true, err
 	case HMACSHA256:
 		result, err = engine.HMACSHA256(arguments)
+		return result, true, err
+	case LowerUnicode:
+		result, err = engine.LowerUnicode(arguments)
+		return result, true, err
+	case UpperUnicode:
+		result, err = engine.UpperUnicode(arguments)
 		return result, true, err
 	case DatePart:
 		result, err = engine.DatePart(arguments)

@@ -84,6 +84,15 @@ var DefaultTableFlush = Default[IFlushContext]{"FLUSH EACH 10ms MAX BATCH SIZE 1
 // DefaultMaxBatch stands for a missing WITH MAX BATCH.
 var DefaultMaxBatch = Default[IMaxBatchContext]{"WITH MAX BATCH 1000", (*NsplParser).MaxBatch}
 
+// DefaultClientBatch stands for a missing BATCH of TO CLIENT.
+var DefaultClientBatch = Default[IClientBatchContext]{"BATCH MAX MESSAGES 1000 MAX SIZE 1MiB", (*NsplParser).ClientBatch}
+
+// DefaultGuestFuel stands for a missing MAX FUEL of a WASM processor.
+var DefaultGuestFuel = Default[IGuestFuelContext]{"MAX FUEL 1000000000", (*NsplParser).GuestFuel}
+
+// DefaultGuestMemory stands for a missing MAX MEMORY of a WASM processor.
+var DefaultGuestMemory = Default[IGuestMemoryContext]{"MAX MEMORY 64MiB", (*NsplParser).GuestMemory}
+
 // DefaultPayloadField stands for a missing FIELD of a Redis stream.
 var DefaultPayloadField = Default[IPayloadFieldContext]{"FIELD data", (*NsplParser).PayloadField}
 

@@ -252,6 +252,7 @@ func VisitCreateProcessor[R any](tree ICreateProcessorContext, visitor CreatePro
 // AlterStatementVisitor has one method per alternative of the rule alterStatement.
 type AlterStatementVisitor[R any] interface {
 	VisitAlterDomain(IAlterDomainContext) R
+	VisitSetDomainText(ISetDomainTextContext) R
 	VisitAlterSchema(IAlterSchemaContext) R
 	VisitAlterWireSchema(IAlterWireSchemaContext) R
 	VisitAlterBranch(IAlterBranchContext) R
@@ -273,6 +274,8 @@ func VisitAlterStatement[R any](tree IAlterStatementContext, visitor AlterStatem
 	switch {
 	case hasRule(tree, NsplParserRULE_alterDomain):
 		return visitor.VisitAlterDomain(tree.AlterDomain())
+	case hasRule(tree, NsplParserRULE_setDomainText):
+		return visitor.VisitSetDomainText(tree.SetDomainText())
 	case hasRule(tree, NsplParserRULE_alterSchema):
 		return visitor.VisitAlterSchema(tree.AlterSchema())
 	case hasRule(tree, NsplParserRULE_alterWireSchema):
@@ -341,6 +344,7 @@ type ShowStatementVisitor[R any] interface {
 	VisitGraph(IShowStatementContext) R
 	VisitTraffic(IShowStatementContext) R
 	VisitErrors(IShowStatementContext) R
+	VisitText(IShowStatementContext) R
 	VisitClusterStatus(IShowStatementContext) R
 	VisitTransactions(IShowStatementContext) R
 	VisitPlacements(IShowStatementContext) R
@@ -367,6 +371,8 @@ func VisitShowStatement[R any](tree IShowStatementContext, visitor ShowStatement
 		return visitor.VisitTraffic(tree)
 	case hasToken(tree, NsplParserERRORS):
 		return visitor.VisitErrors(tree)
+	case hasToken(tree, NsplParserTEXT):
+		return visitor.VisitText(tree)
 	case hasToken(tree, NsplParserCLUSTER) && hasToken(tree, NsplParserSTATUS):
 		return visitor.VisitClusterStatus(tree)
 	case hasToken(tree, NsplParserTRANSACTIONS):
@@ -1165,6 +1171,7 @@ type EmitTargetVisitor[R any] interface {
 	VisitHttpSinkEmitEncoding(IEmitTargetContext) R
 	VisitHttpSinkWithoutBody(IEmitTargetContext) R
 	VisitClientSink(IEmitTargetContext) R
+	VisitDerivedSink(IEmitTargetContext) R
 }
 
 // VisitEmitTarget calls the method of the tree's alternative. The tree must have parsed without
@@ -1179,8 +1186,10 @@ func VisitEmitTarget[R any](tree IEmitTargetContext, visitor EmitTargetVisitor[R
 		return visitor.VisitHttpSinkEmitEncoding(tree)
 	case hasRule(tree, NsplParserRULE_httpSink) && hasToken(tree, NsplParserWITHOUT) && hasToken(tree, NsplParserBODY) && hasRule(tree, NsplParserRULE_construction):
 		return visitor.VisitHttpSinkWithoutBody(tree)
-	case hasRule(tree, NsplParserRULE_clientSink) && hasRule(tree, NsplParserRULE_construction) && hasRule(tree, NsplParserRULE_clientBatch):
+	case hasRule(tree, NsplParserRULE_clientSink) && hasRule(tree, NsplParserRULE_construction):
 		return visitor.VisitClientSink(tree)
+	case hasRule(tree, NsplParserRULE_derivedSink) && hasRule(tree, NsplParserRULE_construction):
+		return visitor.VisitDerivedSink(tree)
 	}
 	panic("nspl: incomplete emitTarget")
 }

@@ -1042,5 +1042,8 @@ var foreign = []Foreign{
 	{"===", "="},
 	{"&&", "AND"},
 	{"!", "NOT"},
+	{"^", "pow(x, y)"},
+	{"~", "regexp_like(text, 'pattern')"},
+	{"`", "the name without any quotes"},
 	{"${", "a value, or a parameter such as ${name} or ${name:number} in a file for apply, check, run or test"},
 }

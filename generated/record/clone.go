@@ -922,6 +922,15 @@ func (v *HolderRemoval) Clone() *HolderRemoval {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *TextChange) Clone() *TextChange {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *DomainClock) Clone() *DomainClock {
 	if v == nil {
 		return nil
@@ -1053,6 +1062,8 @@ func CloneEffect(value Effect) Effect {
 	case *Relocation:
 		return v.Clone()
 	case *HolderRemoval:
+		return v.Clone()
+	case *TextChange:
 		return v.Clone()
 	}
 	return nil

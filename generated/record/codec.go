@@ -134,6 +134,9 @@ func (v *Domain) WireSize() canonical.Size {
 	if len(v.Rewinds) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 8))
 	}
+	if v.Text != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 9))
+	}
 	return size
 }
 

@@ -350,6 +350,9 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("HolderRemoval", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.HolderRemoval(), canonical.SizeOf(0, 1), record.HolderRemovalToWire, record.HolderRemovalFromWire, (*record.HolderRemoval).Equal, (*record.HolderRemoval).Clone))
 	})
+	t.Run("TextChange", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.TextChange(), canonical.SizeOf(1, 2), record.TextChangeToWire, record.TextChangeFromWire, (*record.TextChange).Equal, (*record.TextChange).Clone))
+	})
 	t.Run("DomainClock", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.DomainClock(), canonical.SizeOf(5, 0), record.DomainClockToWire, record.DomainClockFromWire, (*record.DomainClock).Equal, (*record.DomainClock).Clone))
 	})

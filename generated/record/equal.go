@@ -105,7 +105,8 @@ func (a *Domain) Equal(b *Domain) bool {
 		a.Born == b.Born &&
 		a.Restoring == b.Restoring &&
 		a.Resumes == b.Resumes &&
-		equalRecordRewindLists(a.Rewinds, b.Rewinds)
+		equalRecordRewindLists(a.Rewinds, b.Rewinds) &&
+		a.Text == b.Text
 }
 
 // Equal compares all fields deeply.
@@ -917,6 +918,16 @@ func (a *HolderRemoval) Equal(b *HolderRemoval) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *TextChange) Equal(b *TextChange) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Base == b.Base &&
+		a.Text == b.Text
+}
+
+// Equal compares all fields deeply.
 func (a *DomainClock) Equal(b *DomainClock) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1061,6 +1072,9 @@ func EqualEffect(a, b Effect) bool {
 		return same && x.Equal(y)
 	case *HolderRemoval:
 		y, same := b.(*HolderRemoval)
+		return same && x.Equal(y)
+	case *TextChange:
+		y, same := b.(*TextChange)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "0e4ed8d754aaf520483c703c7df847807662d01b76285707b6afac40ae597a4c"
+const Fingerprint = "4127b6840dfe8eb2851916d53fe652d29845d3ca006a940ecc3793f2a1ec7976"
 
 // Released is the Fingerprint of the last release.
 const Released = "3451c421ecd817d9a22cc3d45570888150a43c5dd6274cf78a908e297e0d1b78"

@@ -107,6 +107,32 @@ func (v Secret) MarshalText() ([]byte, error) {
 }
 
 // String gives the record without its sensitive values.
+func (v Domain) String() string {
+	return fmt.Sprintf("Domain{Name:%+v Pace:%+v Placement:%+v Status:%+v StartVersion:%+v Clock:%+v Origin:%+v Revision:%+v Fence:%+v Nodes:%+v Born:%+v Restoring:%+v Resumes:%+v Rewinds:%+v Text:[redacted]}", v.Name, v.Pace, v.Placement, v.Status, v.StartVersion, v.Clock, v.Origin, v.Revision, v.Fence, v.Nodes, v.Born, v.Restoring, v.Resumes, v.Rewinds)
+}
+
+// GoString gives the same text as String.
+func (v Domain) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v Domain) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v Domain) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// MarshalText gives the text of String, so that text encodings of records around it stay clean
+// too.
+func (v Domain) MarshalText() ([]byte, error) {
+	return []byte(v.String()), nil
+}
+
+// String gives the record without its sensitive values.
 func (v Execution) String() string {
 	return fmt.Sprintf("Execution{Reference:%+v State:%+v Owner:%+v Credentials:%+v Domain:%+v Content:%+v Statement:%+v Secret:%+v Upload:%+v Transaction:%+v Expected:%+v Attempt:%+v Step:%+v Planned:%+v Replaced:%+v Outcome:%+v Finished:%+v Client:%+v Token:[redacted] Deadline:%+v Restoration:%+v Alongside:%+v}", v.Reference, v.State, v.Owner, v.Credentials, v.Domain, v.Content, v.Statement, v.Secret, v.Upload, v.Transaction, v.Expected, v.Attempt, v.Step, v.Planned, v.Replaced, v.Outcome, v.Finished, v.Client, v.Deadline, v.Restoration, v.Alongside)
 }
@@ -459,6 +485,26 @@ func (v UserImport) LogValue() slog.Value {
 }
 
 // String gives the record without its sensitive values.
+func (v DomainImport) String() string {
+	return fmt.Sprintf("DomainImport{Domain:%+v}", v.Domain)
+}
+
+// GoString gives the same text as String.
+func (v DomainImport) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v DomainImport) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v DomainImport) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// String gives the record without its sensitive values.
 func (v ModelImport) String() string {
 	return fmt.Sprintf("ModelImport{Change:%+v}", v.Change)
 }
@@ -476,6 +522,32 @@ func (v ModelImport) Format(state fmt.State, _ rune) {
 // LogValue logs the text of String.
 func (v ModelImport) LogValue() slog.Value {
 	return slog.StringValue(v.String())
+}
+
+// String gives the record without its sensitive values.
+func (v TextChange) String() string {
+	return fmt.Sprintf("TextChange{Domain:%+v Base:%+v Text:[redacted]}", v.Domain, v.Base)
+}
+
+// GoString gives the same text as String.
+func (v TextChange) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v TextChange) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v TextChange) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// MarshalText gives the text of String, so that text encodings of records around it stay clean
+// too.
+func (v TextChange) MarshalText() ([]byte, error) {
+	return []byte(v.String()), nil
 }
 
 // String gives the record without its sensitive values.

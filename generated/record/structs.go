@@ -137,6 +137,9 @@ type Domain struct {
 	Resumes uint64
 	// Rewinds: The consumer groups that have yet to go back to where its restored state stands.
 	Rewinds []Rewind
+	// Text: What was applied last, with comments. The models may have changed since, but no client
+	// has.
+	Text string
 }
 
 // GroupReader: A consumer group in one topic. Several ingestors may share it.
@@ -1084,6 +1087,16 @@ type DomainCompletion struct {
 type HolderRemoval struct {
 	// Node: The former member.
 	Node string
+}
+
+// TextChange: The effect of ALTER DOMAIN SET TEXT.
+type TextChange struct {
+	// Domain: The domain.
+	Domain string
+	// Base: Revision of the domain that the text describes.
+	Base uint64
+	// Text: The new text.
+	Text string
 }
 
 // DomainClock: The clock of a running paced domain: domain time is Logical plus Rate times the

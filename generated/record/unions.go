@@ -68,6 +68,7 @@ func (*ResourceRemoval) isEffect()     {}
 func (*Cordoning) isEffect()           {}
 func (*Relocation) isEffect()          {}
 func (*HolderRemoval) isEffect()       {}
+func (*TextChange) isEffect()          {}
 
 // EffectVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -87,6 +88,7 @@ type EffectVisitor[R any] interface {
 	VisitCordoning(*Cordoning) R
 	VisitRelocation(*Relocation) R
 	VisitHolderRemoval(*HolderRemoval) R
+	VisitTextChange(*TextChange) R
 }
 
 // VisitEffect calls the method of the value's variant; value must not be nil.
@@ -122,6 +124,8 @@ func VisitEffect[R any](value Effect, visitor EffectVisitor[R]) R {
 		return visitor.VisitRelocation(v)
 	case *HolderRemoval:
 		return visitor.VisitHolderRemoval(v)
+	case *TextChange:
+		return visitor.VisitTextChange(v)
 	}
 	panic("record: nil Effect")
 }

@@ -30,6 +30,9 @@ func (v *Domain) Unreleased() string {
 	if len(v.Rewinds) > 0 {
 		return "Domain.Rewinds"
 	}
+	if v.Text != "" {
+		return "Domain.Text"
+	}
 	return ""
 }
 
@@ -538,6 +541,8 @@ func UnreleasedEffect(v Effect) string {
 		return v.Unreleased()
 	case *Relocation:
 		return v.Unreleased()
+	case *TextChange:
+		return "TextChange"
 	}
 	return ""
 }

@@ -186,6 +186,7 @@ func DomainToWire(e *canonical.Encoder, v *Domain) {
 			RewindToWire(e, &v.Rewinds[i])
 		}
 	}
+	e.Text("text", 8, v.Text)
 }
 
 // DomainFromWire reads the wire form of the record.
@@ -226,6 +227,7 @@ func DomainFromWire(d *canonical.Decoder, v *Domain) {
 			RewindFromWire(d, &v.Rewinds[i])
 		}
 	}
+	v.Text = d.Text("text", 8)
 }
 
 // GroupReaderToWire fills the wire form of the record.
@@ -2188,6 +2190,20 @@ func HolderRemovalFromWire(d *canonical.Decoder, v *HolderRemoval) {
 	v.Node = d.Text("node", 0)
 }
 
+// TextChangeToWire fills the wire form of the record.
+func TextChangeToWire(e *canonical.Encoder, v *TextChange) {
+	e.Text("domain", 0, v.Domain)
+	e.Uint64(0, v.Base)
+	e.Text("text", 1, v.Text)
+}
+
+// TextChangeFromWire reads the wire form of the record.
+func TextChangeFromWire(d *canonical.Decoder, v *TextChange) {
+	v.Domain = d.Text("domain", 0)
+	v.Base = d.Uint64(0)
+	v.Text = d.Text("text", 1)
+}
+
 // DomainClockToWire fills the wire form of the record.
 func DomainClockToWire(e *canonical.Encoder, v *DomainClock) {
 	e.Int64(0, v.Period)
@@ -2467,6 +2483,9 @@ func EffectToWire(e *canonical.Encoder, value Effect) {
 	case *HolderRemoval:
 		e.Variant(15, canonical.SizeOf(0, 1))
 		HolderRemovalToWire(e, v)
+	case *TextChange:
+		e.Variant(16, canonical.SizeOf(1, 2))
+		TextChangeToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -2474,7 +2493,7 @@ func EffectToWire(e *canonical.Encoder, value Effect) {
 
 // EffectFromWire reads the wire form of the union.
 func EffectFromWire(d *canonical.Decoder) Effect {
-	switch d.Variant(15) {
+	switch d.Variant(16) {
 	case 1:
 		v := new(ModelChange)
 		ModelChangeFromWire(d, v)
@@ -2534,6 +2553,10 @@ func EffectFromWire(d *canonical.Decoder) Effect {
 	case 15:
 		v := new(HolderRemoval)
 		HolderRemovalFromWire(d, v)
+		return v
+	case 16:
+		v := new(TextChange)
+		TextChangeFromWire(d, v)
 		return v
 	}
 	return nil

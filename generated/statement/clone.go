@@ -588,6 +588,9 @@ func (v *Abbreviation) Clone() *Abbreviation {
 		c.Implied[i] = model.CloneModel(v.Implied[i])
 	}
 	c.Routes = append(v.Routes[:0:0], v.Routes...)
+	for i := range c.Routes {
+		c.Routes[i] = *v.Routes[i].Clone()
+	}
 	c.Encoding = v.Encoding.Clone()
 	return &c
 }
@@ -598,6 +601,10 @@ func (v *OpenRoute) Clone() *OpenRoute {
 		return nil
 	}
 	c := *v
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
+	for i := range c.Fields {
+		c.Fields[i] = *v.Fields[i].Clone()
+	}
 	return &c
 }
 
@@ -1263,6 +1270,24 @@ func (v *RewindIngestor) Clone() *RewindIngestor {
 	return &c
 }
 
+// Clone copies the record deeply; nil gives nil.
+func (v *SetDomainText) Clone() *SetDomainText {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ShowText) Clone() *ShowText {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
 // CloneWrittenMode copies a value of the union deeply; nil gives nil.
 func CloneWrittenMode(value WrittenMode) WrittenMode {
 	switch v := value.(type) {
@@ -1526,6 +1551,10 @@ func CloneStatement(value Statement) Statement {
 	case *ShowErrors:
 		return v.Clone()
 	case *RewindIngestor:
+		return v.Clone()
+	case *SetDomainText:
+		return v.Clone()
+	case *ShowText:
 		return v.Clone()
 	}
 	return nil

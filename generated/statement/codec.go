@@ -42,6 +42,26 @@ func (v *CreateModel) WireSize() canonical.Size {
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
+func (v *Abbreviation) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 4)
+	if v.Schema {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *OpenRoute) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 1)
+	if len(v.Fields) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
 func (v *AlterModel) WireSize() canonical.Size {
 	size := canonical.SizeOf(1, 2)
 	if v.Force {

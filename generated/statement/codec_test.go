@@ -192,7 +192,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Abbreviation(), canonical.SizeOf(1, 4), statement.AbbreviationToWire, statement.AbbreviationFromWire, (*statement.Abbreviation).Equal, (*statement.Abbreviation).Clone))
 	})
 	t.Run("OpenRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.OpenRoute(), canonical.SizeOf(1, 1), statement.OpenRouteToWire, statement.OpenRouteFromWire, (*statement.OpenRoute).Equal, (*statement.OpenRoute).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.OpenRoute(), canonical.SizeOf(1, 2), statement.OpenRouteToWire, statement.OpenRouteFromWire, (*statement.OpenRoute).Equal, (*statement.OpenRoute).Clone))
 	})
 	t.Run("OpenEncoding", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.OpenEncoding(), canonical.SizeOf(0, 1), statement.OpenEncodingToWire, statement.OpenEncodingFromWire, (*statement.OpenEncoding).Equal, (*statement.OpenEncoding).Clone))
@@ -403,6 +403,12 @@ func TestRoundTrip(t *testing.T) {
 	})
 	t.Run("RewindIngestor", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.RewindIngestor(), canonical.SizeOf(0, 2), statement.RewindIngestorToWire, statement.RewindIngestorFromWire, (*statement.RewindIngestor).Equal, (*statement.RewindIngestor).Clone))
+	})
+	t.Run("SetDomainText", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetDomainText(), canonical.SizeOf(0, 1), statement.SetDomainTextToWire, statement.SetDomainTextFromWire, (*statement.SetDomainText).Equal, (*statement.SetDomainText).Clone))
+	})
+	t.Run("ShowText", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowText(), canonical.SizeOf(1, 0), statement.ShowTextToWire, statement.ShowTextFromWire, (*statement.ShowText).Equal, (*statement.ShowText).Clone))
 	})
 	t.Run("WrittenMode", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Union(statementtest.WrittenMode(), statement.WrittenModeToWire, statement.WrittenModeFromWire, statement.EqualWrittenMode, statement.CloneWrittenMode))

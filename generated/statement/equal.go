@@ -507,7 +507,8 @@ func (a *Abbreviation) Equal(b *Abbreviation) bool {
 		equalModelModelLists(a.Implied, b.Implied) &&
 		a.Branch == b.Branch &&
 		equalStatementOpenRouteLists(a.Routes, b.Routes) &&
-		a.Encoding.Equal(b.Encoding)
+		a.Encoding.Equal(b.Encoding) &&
+		a.Schema == b.Schema
 }
 
 // Equal compares all fields deeply.
@@ -518,7 +519,8 @@ func (a *OpenRoute) Equal(b *OpenRoute) bool {
 	return a.Path == b.Path &&
 		a.Into == b.Into &&
 		a.Materialized == b.Materialized &&
-		a.Branch == b.Branch
+		a.Branch == b.Branch &&
+		equalModelSchemaFieldLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -1150,6 +1152,22 @@ func (a *RewindIngestor) Equal(b *RewindIngestor) bool {
 		a.To.Equal(b.To)
 }
 
+// Equal compares all fields deeply.
+func (a *SetDomainText) Equal(b *SetDomainText) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Text == b.Text
+}
+
+// Equal compares all fields deeply.
+func (a *ShowText) Equal(b *ShowText) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Format == b.Format
+}
+
 // EqualWrittenMode compares two values of the union deeply; nil equals nil alone.
 func EqualWrittenMode(a, b WrittenMode) bool {
 	switch x := a.(type) {
@@ -1534,6 +1552,12 @@ func EqualStatement(a, b Statement) bool {
 	case *RewindIngestor:
 		y, same := b.(*RewindIngestor)
 		return same && x.Equal(y)
+	case *SetDomainText:
+		y, same := b.(*SetDomainText)
+		return same && x.Equal(y)
+	case *ShowText:
+		y, same := b.(*ShowText)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1567,6 +1591,15 @@ func equalModelModelLists(a, b []model.Model) bool {
 
 //go:noinline
 func equalStatementOpenRouteLists(a, b []OpenRoute) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelSchemaFieldLists(a, b []model.SchemaField) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
 		same = a[i].Equal(&b[i])

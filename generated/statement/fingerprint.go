@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "58b6fa485af5dec3fb0982ce33a9b10d59eb04128946c62df69ac4e5179e4308"
+const Fingerprint = "5db8871d2cbdc5908f4b8238d519abe6079ec7255258459b1225e7ce6a4d3577"

@@ -30,7 +30,7 @@ func (v CreateModel) LogValue() slog.Value {
 
 // String gives the record without its sensitive values.
 func (v Abbreviation) String() string {
-	return fmt.Sprintf("Abbreviation{Text:%+v Implied:%+v Branch:%+v Routes:%+v Encoding:%+v}", v.Text, v.Implied, v.Branch, v.Routes, v.Encoding)
+	return fmt.Sprintf("Abbreviation{Text:%+v Implied:%+v Branch:%+v Routes:%+v Encoding:%+v Schema:%+v}", v.Text, v.Implied, v.Branch, v.Routes, v.Encoding, v.Schema)
 }
 
 // GoString gives the same text as String.
@@ -97,5 +97,31 @@ func (v AlterUser) LogValue() slog.Value {
 // MarshalText gives the text of String, so that text encodings of records around it stay clean
 // too.
 func (v AlterUser) MarshalText() ([]byte, error) {
+	return []byte(v.String()), nil
+}
+
+// String gives the record without its sensitive values.
+func (SetDomainText) String() string {
+	return "SetDomainText{Text:[redacted]}"
+}
+
+// GoString gives the same text as String.
+func (v SetDomainText) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v SetDomainText) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v SetDomainText) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// MarshalText gives the text of String, so that text encodings of records around it stay clean
+// too.
+func (v SetDomainText) MarshalText() ([]byte, error) {
 	return []byte(v.String()), nil
 }

@@ -449,6 +449,8 @@ type Abbreviation struct {
 	Routes []OpenRoute
 	// Encoding: Present for ENCODE JSON.
 	Encoding *OpenEncoding
+	// Schema: The schema of TO CLIENT is derived from what the emitter constructs.
+	Schema bool
 }
 
 // OpenRoute: What one route leaves open.
@@ -462,6 +464,8 @@ type OpenRoute struct {
 	// Branch: The route of an ingestor or reingestor has the branch of its relay. With INTO, the rows
 	// keep theirs.
 	Branch bool
+	// Fields: Those that INTO of a WASM processor lists; empty for those of its input.
+	Fields []model.SchemaField
 }
 
 // OpenEncoding: The codec of an emitter is derived from what it constructs.
@@ -3066,4 +3070,88 @@ func (s *RewindIngestor) BesideTransaction() bool {
 // Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
 func (s *RewindIngestor) Subject() (kind, name string) {
 	return "INGESTOR", s.Name
+}
+
+// SetDomainText: Keeps the text that describes the selected domain.
+type SetDomainText struct {
+	// Text: It may hold CONFIG values.
+	Text string
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *SetDomainText) Class() Class {
+	return ClassAdmin
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *SetDomainText) NeedsDomain() bool {
+	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *SetDomainText) NeedsRight() Right {
+	return RightChange
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *SetDomainText) Form() string {
+	return "ALTER DOMAIN SET TEXT"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *SetDomainText) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *SetDomainText) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *SetDomainText) Subject() (kind, name string) {
+	return "", ""
+}
+
+// ShowText: Shows the text that was applied to the selected domain, or else its short form.
+type ShowText struct {
+	// Format: Form of the answer.
+	Format Format
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *ShowText) Class() Class {
+	return ClassRead
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *ShowText) NeedsDomain() bool {
+	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowText) NeedsRight() Right {
+	return RightRead
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *ShowText) Form() string {
+	return "SHOW TEXT"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ShowText) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowText) BesideTransaction() bool {
+	return true
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowText) Subject() (kind, name string) {
+	return "", ""
 }

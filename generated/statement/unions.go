@@ -379,6 +379,8 @@ func (*ShowGraph) isStatement()           {}
 func (*ShowTraffic) isStatement()         {}
 func (*ShowErrors) isStatement()          {}
 func (*RewindIngestor) isStatement()      {}
+func (*SetDomainText) isStatement()       {}
+func (*ShowText) isStatement()            {}
 
 // StatementVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -442,6 +444,8 @@ type StatementVisitor[R any] interface {
 	VisitShowTraffic(*ShowTraffic) R
 	VisitShowErrors(*ShowErrors) R
 	VisitRewindIngestor(*RewindIngestor) R
+	VisitSetDomainText(*SetDomainText) R
+	VisitShowText(*ShowText) R
 }
 
 // VisitStatement calls the method of the value's variant; value must not be nil.
@@ -565,6 +569,10 @@ func VisitStatement[R any](value Statement, visitor StatementVisitor[R]) R {
 		return visitor.VisitShowErrors(v)
 	case *RewindIngestor:
 		return visitor.VisitRewindIngestor(v)
+	case *SetDomainText:
+		return visitor.VisitSetDomainText(v)
+	case *ShowText:
+		return visitor.VisitShowText(v)
 	}
 	panic("statement: nil Statement")
 }
@@ -663,21 +671,22 @@ type AdminStatement interface {
 	Statement
 }
 
-func (*CreateDomain) isAdminStatement() {}
-func (*CreateUser) isAdminStatement()   {}
-func (*CordonNode) isAdminStatement()   {}
-func (*UncordonNode) isAdminStatement() {}
-func (*DrainNode) isAdminStatement()    {}
-func (*DropNode) isAdminStatement()     {}
-func (*Relocate) isAdminStatement()     {}
-func (*AlterUser) isAdminStatement()    {}
-func (*DropUser) isAdminStatement()     {}
-func (*GrantRight) isAdminStatement()   {}
-func (*RevokeRight) isAdminStatement()  {}
-func (*CreateToken) isAdminStatement()  {}
-func (*DropToken) isAdminStatement()    {}
-func (*DropDomain) isAdminStatement()   {}
-func (*Rebalance) isAdminStatement()    {}
+func (*CreateDomain) isAdminStatement()  {}
+func (*CreateUser) isAdminStatement()    {}
+func (*CordonNode) isAdminStatement()    {}
+func (*UncordonNode) isAdminStatement()  {}
+func (*DrainNode) isAdminStatement()     {}
+func (*DropNode) isAdminStatement()      {}
+func (*Relocate) isAdminStatement()      {}
+func (*AlterUser) isAdminStatement()     {}
+func (*DropUser) isAdminStatement()      {}
+func (*GrantRight) isAdminStatement()    {}
+func (*RevokeRight) isAdminStatement()   {}
+func (*CreateToken) isAdminStatement()   {}
+func (*DropToken) isAdminStatement()     {}
+func (*DropDomain) isAdminStatement()    {}
+func (*Rebalance) isAdminStatement()     {}
+func (*SetDomainText) isAdminStatement() {}
 
 // AdminStatementVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -697,6 +706,7 @@ type AdminStatementVisitor[R any] interface {
 	VisitDropToken(*DropToken) R
 	VisitDropDomain(*DropDomain) R
 	VisitRebalance(*Rebalance) R
+	VisitSetDomainText(*SetDomainText) R
 }
 
 // VisitAdminStatement calls the method of the value's variant; value must not be nil.
@@ -732,6 +742,8 @@ func VisitAdminStatement[R any](value AdminStatement, visitor AdminStatementVisi
 		return visitor.VisitDropDomain(v)
 	case *Rebalance:
 		return visitor.VisitRebalance(v)
+	case *SetDomainText:
+		return visitor.VisitSetDomainText(v)
 	}
 	panic("statement: nil AdminStatement")
 }
@@ -764,6 +776,7 @@ func (*DescribeRebalance) isReadStatement()  {}
 func (*ShowGraph) isReadStatement()          {}
 func (*ShowTraffic) isReadStatement()        {}
 func (*ShowErrors) isReadStatement()         {}
+func (*ShowText) isReadStatement()           {}
 
 // ReadStatementVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -788,6 +801,7 @@ type ReadStatementVisitor[R any] interface {
 	VisitShowGraph(*ShowGraph) R
 	VisitShowTraffic(*ShowTraffic) R
 	VisitShowErrors(*ShowErrors) R
+	VisitShowText(*ShowText) R
 }
 
 // VisitReadStatement calls the method of the value's variant; value must not be nil.
@@ -833,6 +847,8 @@ func VisitReadStatement[R any](value ReadStatement, visitor ReadStatementVisitor
 		return visitor.VisitShowTraffic(v)
 	case *ShowErrors:
 		return visitor.VisitShowErrors(v)
+	case *ShowText:
+		return visitor.VisitShowText(v)
 	}
 	panic("statement: nil ReadStatement")
 }
@@ -1086,5 +1102,7 @@ func All() []Statement {
 		&ShowTraffic{},
 		&ShowErrors{},
 		&RewindIngestor{},
+		&SetDomainText{},
+		&ShowText{},
 	}
 }

@@ -71,6 +71,23 @@ func (v *Abbreviation) Unreleased() string {
 			return name
 		}
 	}
+	for i := range v.Routes {
+		if name := v.Routes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	if v.Schema {
+		return "Abbreviation.Schema"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *OpenRoute) Unreleased() string {
+	if len(v.Fields) > 0 {
+		return "OpenRoute.Fields"
+	}
 	return ""
 }
 
@@ -252,6 +269,10 @@ func UnreleasedStatement(v Statement) string {
 		return v.Unreleased()
 	case *RewindIngestor:
 		return "REWIND INGESTOR"
+	case *SetDomainText:
+		return "ALTER DOMAIN SET TEXT"
+	case *ShowText:
+		return "SHOW TEXT"
 	}
 	return ""
 }

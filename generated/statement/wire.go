@@ -842,7 +842,7 @@ func CreateModelToWire(e *canonical.Encoder, v *CreateModel) {
 		e.Leave()
 	}
 	e.Bool(1, v.OrReplace)
-	if v.Short != nil && e.Enter("short", 1, canonical.SizeOf(1, 4)) {
+	if v.Short != nil && e.Enter("short", 1, v.Short.WireSize()) {
 		AbbreviationToWire(e, v.Short)
 		e.Leave()
 	}
@@ -875,7 +875,7 @@ func AbbreviationToWire(e *canonical.Encoder, v *Abbreviation) {
 		}
 	}
 	e.Bool(0, v.Branch)
-	if e.List("routes", 2, len(v.Routes), canonical.SizeOf(1, 1)) {
+	if e.List("routes", 2, len(v.Routes), canonical.Longest(v.Routes, (*OpenRoute).WireSize)) {
 		for i := 0; e.Element(i); i++ {
 			OpenRouteToWire(e, &v.Routes[i])
 		}
@@ -884,6 +884,7 @@ func AbbreviationToWire(e *canonical.Encoder, v *Abbreviation) {
 		OpenEncodingToWire(e, v.Encoding)
 		e.Leave()
 	}
+	e.Bool(1, v.Schema)
 }
 
 // AbbreviationFromWire reads the wire form of the record.
@@ -907,6 +908,7 @@ func AbbreviationFromWire(d *canonical.Decoder, v *Abbreviation) {
 		OpenEncodingFromWire(d, v.Encoding)
 		d.Leave()
 	}
+	v.Schema = d.Bool(1)
 }
 
 // OpenRouteToWire fills the wire form of the record.
@@ -915,6 +917,11 @@ func OpenRouteToWire(e *canonical.Encoder, v *OpenRoute) {
 	e.Bool(0, v.Into)
 	e.Bool(1, v.Materialized)
 	e.Bool(2, v.Branch)
+	if e.List("fields", 1, len(v.Fields), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			model.SchemaFieldToWire(e, &v.Fields[i])
+		}
+	}
 }
 
 // OpenRouteFromWire reads the wire form of the record.
@@ -923,6 +930,12 @@ func OpenRouteFromWire(d *canonical.Decoder, v *OpenRoute) {
 	v.Into = d.Bool(0)
 	v.Materialized = d.Bool(1)
 	v.Branch = d.Bool(2)
+	if n := d.List("fields", 1); n > 0 {
+		v.Fields = make([]model.SchemaField, n)
+		for i := 0; d.Element(i); i++ {
+			model.SchemaFieldFromWire(d, &v.Fields[i])
+		}
+	}
 }
 
 // OpenEncodingToWire fills the wire form of the record.
@@ -1923,6 +1936,26 @@ func RewindIngestorFromWire(d *canonical.Decoder, v *RewindIngestor) {
 	}
 }
 
+// SetDomainTextToWire fills the wire form of the record.
+func SetDomainTextToWire(e *canonical.Encoder, v *SetDomainText) {
+	e.Text("text", 0, v.Text)
+}
+
+// SetDomainTextFromWire reads the wire form of the record.
+func SetDomainTextFromWire(d *canonical.Decoder, v *SetDomainText) {
+	v.Text = d.Text("text", 0)
+}
+
+// ShowTextToWire fills the wire form of the record.
+func ShowTextToWire(e *canonical.Encoder, v *ShowText) {
+	e.Enum("format", 0, uint8(v.Format), 2)
+}
+
+// ShowTextFromWire reads the wire form of the record.
+func ShowTextFromWire(d *canonical.Decoder, v *ShowText) {
+	v.Format = Format(d.Enum("format", 0, 2))
+}
+
 // WrittenModeToWire fills the wire form of the union.
 func WrittenModeToWire(e *canonical.Encoder, value WrittenMode) {
 	switch v := value.(type) {
@@ -2575,6 +2608,12 @@ func StatementToWire(e *canonical.Encoder, value Statement) {
 	case *RewindIngestor:
 		e.Variant(59, canonical.SizeOf(0, 2))
 		RewindIngestorToWire(e, v)
+	case *SetDomainText:
+		e.Variant(60, canonical.SizeOf(0, 1))
+		SetDomainTextToWire(e, v)
+	case *ShowText:
+		e.Variant(61, canonical.SizeOf(1, 0))
+		ShowTextToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -2582,7 +2621,7 @@ func StatementToWire(e *canonical.Encoder, value Statement) {
 
 // StatementFromWire reads the wire form of the union.
 func StatementFromWire(d *canonical.Decoder) Statement {
-	switch d.Variant(59) {
+	switch d.Variant(61) {
 	case 1:
 		v := new(CreateModel)
 		CreateModelFromWire(d, v)
@@ -2818,6 +2857,14 @@ func StatementFromWire(d *canonical.Decoder) Statement {
 	case 59:
 		v := new(RewindIngestor)
 		RewindIngestorFromWire(d, v)
+		return v
+	case 60:
+		v := new(SetDomainText)
+		SetDomainTextFromWire(d, v)
+		return v
+	case 61:
+		v := new(ShowText)
+		ShowTextFromWire(d, v)
 		return v
 	}
 	return nil

@@ -133,11 +133,11 @@ func (r *reading) input() []Column {
 	return nil
 }
 
-// decoded returns the fields that DECODE declares, or those of its codec.
+// decoded returns the fields that DECODE or FROM CLIENT declares, or those of its codec.
 func (r *reading) decoded() []Column {
 	fields := r.fields(nspl.SlotCodec, r.names(nspl.SlotCodec, nspl.NsplParserRULE_decoding)...)
 	for _, n := range r.named {
-		if n.Slot.Rule == nspl.NsplParserRULE_freshField && (n.Levels[0].Rule == nspl.NsplParserRULE_decodedField || n.Levels[0].Rule == nspl.NsplParserRULE_placedField) {
+		if _, declared := follow.Within(n.Levels, nspl.NsplParserRULE_decoding, nspl.NsplParserRULE_fieldsSource); declared && n.Slot.Rule == nspl.NsplParserRULE_freshField {
 			fields = append(fields, Column{r.word(n.Start), strings.ToUpper(r.word(n.Start + 1))})
 		}
 	}
@@ -168,7 +168,7 @@ func (r *reading) output() []Column {
 		if codecs := r.names(nspl.SlotCodec, nspl.NsplParserRULE_emitEncoding); len(codecs) > 0 {
 			return r.fields(nspl.SlotCodec, codecs...)
 		}
-		if r.follows(level.Start, "encode", "json") {
+		if r.follows(level.Start, "encode", "json") || r.word(level.Start) == "client" && r.word(level.Start+1) != "schema" {
 			return r.input()
 		}
 		return r.fields(nspl.SlotSchema, r.nameIn(nspl.SlotSchema, level))

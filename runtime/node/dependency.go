@@ -349,8 +349,13 @@ func (b *Builder) Dependencies(plans []revision.StateDependency) {
 }
 
 // constant computes the only row of a construction that reads nothing.
+// Fields that the step never reads may stay null, also required ones.
 func (b *Builder) constant(plan *revision.Construction, shape *revision.Schema) []arrow.Array {
-	made := b.Construction(plan, program.Schemas{}, program.Output(shape))
+	optional := &revision.Schema{Fields: slices.Clone(shape.Fields)}
+	for i := range optional.Fields {
+		optional.Fields[i].Nullable = true
+	}
+	made := b.Construction(plan, program.Schemas{}, program.Output(optional))
 	if made == nil {
 		return nil
 	}

@@ -118,6 +118,9 @@ func (o *oracle) operator(e *expr, args []any) (value any, known bool) {
 		}
 		return joinedTexts(present(args[1:]), args[0]), true
 	}
+	if e.function.ID == function.Pi {
+		return math.Pi, true
+	}
 	if slices.ContainsFunc(args, func(v any) bool { return v == nil }) || len(args) == 0 {
 		return nil, false
 	}
@@ -132,6 +135,10 @@ func (o *oracle) strictOperator(e *expr, args []any) (value any, known bool) {
 		return s + args[1].(string), true
 	case function.Like, function.ILike:
 		return likeByRegexp(s, args[1].(string), id == function.ILike), true
+	case function.LowerUnicode:
+		return strings.ToLower(s), true
+	case function.UpperUnicode:
+		return strings.ReplaceAll(strings.ToUpper(s), "ß", "ẞ"), true
 	case function.Split:
 		if args[1] == "" {
 			return []any{s}, true
@@ -186,6 +193,10 @@ func (o *oracle) strictOperator(e *expr, args []any) (value any, known bool) {
 
 func (o *oracle) numberOperator(e *expr, args []any) (value any, known bool) {
 	switch e.function.ID {
+	case function.Radians:
+		return o.finite(asFloat(args[0])*(math.Pi/180), kF64), true
+	case function.Degrees:
+		return o.finite(asFloat(args[0])*(180/math.Pi), kF64), true
 	case function.Sin:
 		return o.finite(math.Sin(asFloat(args[0])), kF64), true
 	case function.Log2:
@@ -380,7 +391,8 @@ func operatorBenchmarks() map[function.ID]measured {
 		function.IsDistinct: {n, rightOf(kI64)}, function.Like: {words(), text("%jumps%")}, function.ILike: {words(), text("%JUMPS_over%")},
 		function.Trunc: {x}, function.Sign: {x}, function.Sin: {x}, function.Atan2: {x, unit()}, function.Log2: {x},
 		function.Greatest: {n, rightOf(kI64)}, function.Least: {words(), foreign()}, function.Clamp: {x, f64(20), f64(90)},
-		function.IsNaN: {x}, function.IsFinite: {x},
+		function.IsNaN: {x}, function.IsFinite: {x}, function.Radians: {x}, function.Degrees: {x}, function.Pi: nil,
+		function.LowerUnicode: {words()}, function.UpperUnicode: {words()},
 		function.Split: {words(), text(" ")}, function.Join: {tags(), text(",")}, function.ConcatWS: {text(","), words(), digits()},
 		function.URLDecode: {words()}, function.SHA256: {words()}, function.HMACSHA256: {text("hook"), words()},
 		function.RegexpExtract: {words(), text("([0-9]+) lazy"), i64(1)},

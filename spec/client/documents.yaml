@@ -12,6 +12,7 @@ roots:
   - {object: ClusterStatus, answers: SHOW CLUSTER STATUS}
   - {object: Plan, answers: the frame Plan}
   - {object: Transaction, answers: DESCRIBE TRANSACTION}
+  - {object: DomainText, answers: SHOW TEXT}
 enums:
   - name: EdgeKind
     doc: What passes along an edge.
@@ -324,6 +325,14 @@ objects:
       - {name: warnings, type: "[]Warning", doc: What is allowed and probably not meant.}
       - {name: graph, type: Graph, doc: The draft.}
       - {name: places, type: "[]Place", doc: Where each definition of the draft stands in the text.}
+      - {name: keep, type: string, omit: true, doc: "The statement that keeps the text for SHOW TEXT, to be run last and outside of the transaction. It holds CONFIG values. Absent if the text is kept already, or cannot be."}
+  - name: DomainText
+    doc: A text that describes a domain as it is.
+    fields:
+      - {name: domain, type: string, doc: Its name.}
+      - {name: text, type: string, doc: Applying it changes no definition.}
+      - {name: applied, type: bool, doc: "It is the text of the last apply, with its comments. Otherwise it is the short form, without START."}
+      - {name: withheld, type: bool, omit: true, doc: "The user lacks CHANGE, and so gets the short form with masked CONFIG values."}
   - name: Span
     doc: A piece of the text.
     fields:

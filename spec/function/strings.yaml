@@ -3,8 +3,8 @@ doc: |
   Functions about text. Positions and lengths count Unicode scalar values. An integer argument of type U64
   above the I64 maximum counts as that maximum.
 functions:
-  - {name: lower, signatures: ["(STRING) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "ASCII letters to lower case; other text unchanged."}
-  - {name: upper, signatures: ["(STRING) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "ASCII letters to upper case; other text unchanged.",
+  - {name: lower, signatures: ["(STRING) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "ASCII letters to lower case; lower_unicode changes the others too."}
+  - {name: upper, signatures: ["(STRING) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "ASCII letters to upper case; upper_unicode changes the others too.",
      examples: [["upper('Tea')", "\"TEA\""]]}
   - {name: trim, aliases: [btrim], signatures: ["(STRING) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "Unicode white space removed from both ends."}
   - {name: ltrim, id: LTrim, signatures: ["(STRING) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "Unicode white space removed from the start.",

@@ -21,3 +21,9 @@ functions:
      examples: [["is_nan('nan' AS F64)", "true"]]}
   - {name: is_finite, signatures: ["(num) -> BOOL"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "Whether the number is neither infinite nor NaN.",
      examples: [["is_finite('inf' AS F64)", "false"]]}
+  - {name: radians, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "An angle of so many degrees in radians.",
+     examples: [["radians(180)", "3.141592653589793"]]}
+  - {name: degrees, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "An angle of so many radians in degrees.",
+     examples: [["degrees(pi())", "180.0"]]}
+  - {name: pi, signatures: ["() -> F64"], null_rule: never, volatility: immutable, contexts: [everywhere], supported: true, doc: "The ratio of a circle's circumference to its diameter.",
+     examples: [["pi()", "3.141592653589793"]]}

@@ -12,3 +12,7 @@ functions:
   - {name: sha256, id: SHA256, signatures: ["(STRING) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "SHA-256 of the UTF-8 bytes as 64 lower-case hexadecimal digits.",
      examples: [["sha256('a')", "\"ca978112ca1bbdcafac231b39a23dc4da786eff8147c4e72b9807785afee48bb\""]]}
   - {name: hmac_sha256, id: HMACSHA256, signatures: ["(const STRING, STRING) -> STRING"], null_rule: strict, volatility: stable, contexts: [lookups], supported: true, doc: "HMAC-SHA256 of the text, in digits as sha256 gives them. It is written hmac_sha256(secret('name'), text): the key is a [secret](../manual/access.md#secrets), which the step reads when it starts."}
+  - {name: lower_unicode, signatures: ["(STRING) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "Every Unicode letter to lower case, one character for one.",
+     examples: [["lower_unicode('ÉTÉ')", "\"été\""]]}
+  - {name: upper_unicode, signatures: ["(STRING) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "Every Unicode letter to upper case, one character for one, so that ß becomes ẞ.",
+     examples: [["upper_unicode('köln')", "\"KÖLN\""]]}

@@ -76,6 +76,7 @@ structs:
       - {name: Branch, type: bool, doc: The processor has the branch of its first input.}
       - {name: Routes, type: "[]OpenRoute", doc: The routes that leave something open in written order.}
       - {name: Encoding, type: "?OpenEncoding", doc: Present for ENCODE JSON.}
+      - {name: Schema, type: bool, doc: The schema of TO CLIENT is derived from what the emitter constructs.}
   - name: OpenRoute
     doc: What one route leaves open.
     fields:
@@ -83,6 +84,7 @@ structs:
       - {name: Into, type: bool, doc: The relay and its schema are derived from the route.}
       - {name: Materialized, type: bool, doc: The derived relay keeps its last rows.}
       - {name: Branch, type: bool, doc: "The route of an ingestor or reingestor has the branch of its relay. With INTO, the rows keep theirs."}
+      - {name: Fields, type: "[]model.SchemaField", doc: Those that INTO of a WASM processor lists; empty for those of its input.}
   - {name: OpenEncoding, doc: The codec of an emitter is derived from what it constructs., fields: [{name: Rest, type: string, pattern: "(name)?", doc: The JSON field whose members are spread; empty for none.}]}
   - {name: AlterModel, doc: Changes a Model; all operations apply or none., form: ALTER, class: MODEL, right: CHANGE, leaves: CHANGE, subject: Key, needs_domain: true, fields: [{name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Key, type: model.Key, doc: The Model.}, {name: Operations, type: "[]Operation", min: 1, doc: Operations in written order.}, {name: Force, type: bool, doc: An emitter is replaced without draining; its unconfirmed rows go to its successor.}]}
   - {name: DropModel, doc: Removes a Model., form: DROP, class: MODEL, right: CHANGE, leaves: CHANGE, subject: Key, needs_domain: true, fields: [{name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Key, type: model.Key, doc: The Model.}, {name: IfExists, type: bool, doc: A missing one is a success.}]}
@@ -153,8 +155,10 @@ structs:
   - {name: ShowErrors, doc: Lists its latest failures., form: SHOW ERRORS, class: READ, right: READ, leaves: NOTHING, needs_domain: true, beside_transaction: true, fields: [{name: Format, type: Format, doc: Form of the answer.}]}
   - {name: RewindPoint, doc: Where a source begins again., fields: [{name: Text, type: string, doc: The written RFC 3339 instant.}, {name: Instant, type: i64, bound: Value, doc: Nanoseconds since 1970 UTC.}]}
   - {name: RewindIngestor, doc: Makes an ingestor read its data again., form: REWIND INGESTOR, class: EFFECT, right: CHANGE, leaves: NOTHING, subject: Name, subject_kind: INGESTOR, needs_domain: true, fields: [{name: Name, type: string, pattern: name, doc: The ingestor.}, {name: To, type: "?RewindPoint", doc: All of its data when absent.}]}
+  - {name: SetDomainText, doc: Keeps the text that describes the selected domain., form: ALTER DOMAIN SET TEXT, class: ADMIN, right: CHANGE, leaves: NOTHING, needs_domain: true, fields: [{name: Text, type: string, sensitive: true, doc: It may hold CONFIG values.}]}
+  - {name: ShowText, doc: "Shows the text that was applied to the selected domain, or else its short form.", form: SHOW TEXT, class: READ, right: READ, leaves: NOTHING, needs_domain: true, beside_transaction: true, fields: [{name: Format, type: Format, doc: Form of the answer.}]}
 unions:
   - {name: ResetScope, doc: Whose state a reset discards., variants: [ResetUnbranched, ResetAll, ResetBranch]}
   - name: Statement
     doc: One NSPL statement.
-    variants: [CreateModel, AlterModel, DropModel, RebindResource, CreateDomain, AlterDomain, CreateUser, StartDomain, StopDomain, CreateResource, UploadResource, ResetState, ShowCreate, ShowState, ShowClusterStatus, ShowPlacements, ShowUDFs, ShowTransactions, DescribeDomain, DescribeModel, DescribeResource, DescribeTransaction, DescribeRelocation, Lookup, CordonNode, UncordonNode, DrainNode, DropNode, Relocate, Begin, Commit, Revert, AttachTransaction, CreateSubscription, DeleteSubscription, UseDomain, ListDomains, Backup, Restore, DescribeBackup, AlterUser, DropUser, GrantRight, RevokeRight, CreateToken, DropToken, ShowUsers, ShowGrants, ShowTokens, ShowModels, ShowCreateDomain, DropDomain, DropResource, Rebalance, DescribeRebalance, ShowGraph, ShowTraffic, ShowErrors, RewindIngestor]
+    variants: [CreateModel, AlterModel, DropModel, RebindResource, CreateDomain, AlterDomain, CreateUser, StartDomain, StopDomain, CreateResource, UploadResource, ResetState, ShowCreate, ShowState, ShowClusterStatus, ShowPlacements, ShowUDFs, ShowTransactions, DescribeDomain, DescribeModel, DescribeResource, DescribeTransaction, DescribeRelocation, Lookup, CordonNode, UncordonNode, DrainNode, DropNode, Relocate, Begin, Commit, Revert, AttachTransaction, CreateSubscription, DeleteSubscription, UseDomain, ListDomains, Backup, Restore, DescribeBackup, AlterUser, DropUser, GrantRight, RevokeRight, CreateToken, DropToken, ShowUsers, ShowGrants, ShowTokens, ShowModels, ShowCreateDomain, DropDomain, DropResource, Rebalance, DescribeRebalance, ShowGraph, ShowTraffic, ShowErrors, RewindIngestor, SetDomainText, ShowText]

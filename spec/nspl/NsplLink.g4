@@ -8,7 +8,7 @@ ingestError : ON GENERAL ERROR ( IGNORE | LOG | generalRoute ) ;
 generalRoute : SEND TO relayRef ( SET errorSet ( ',' errorSet )* )? ;
 ingestOrigin
     : ( ingestSource | pathSource ) quiesce? decoding
-    | clientSource quiesce?
+    | ( clientSource | fieldsSource ) quiesce?
     ;
 // A list of fields implies a schema and a codec with the name of the statement's model, and for JSON a wire schema.
 decoding
@@ -78,6 +78,8 @@ zeromqSource : ZEROMQ clientRef ( MODE noAckSequential )? ;
 websocketsSource : WEBSOCKETS clientRef ( MODE noAckSequential )? ;
 syslogSource : SYSLOG clientRef ( MODE noAckSequential )? ;
 clientSource : CLIENT SCHEMA schemaRef requiredUsers? ( MODE ackMode )? ;
+// The fields imply a schema with the name of the ingestor.
+fieldsSource : CLIENT fieldList requiredUsers? ( MODE ackMode )? ;
 requiredUsers : REQUIRE USER userRef ( ',' userRef )* ;
 
 instances : INSTANCES count ;
@@ -138,7 +140,8 @@ emitTarget
     : codecSink emitEncoding construction
     | rowSink ( MODE requestMode )? whereClause?
     | httpSink ( emitEncoding | WITHOUT BODY ) construction clientBatch?
-    | clientSink construction clientBatch
+    | clientSink construction clientBatch?
+    | derivedSink construction clientBatch?
     ;
 // JSON implies a schema, a wire schema and a codec with the name of the emitter.
 emitEncoding : ENCODE ( USING codecRef | JSON ( REST field )? ) ;
@@ -218,6 +221,8 @@ httpSink : HTTP clientRef method? PATH expr ( MODE requestMode )? ;
 method : METHOD expr ;
 requestMode : ACK retry? ;
 clientSink : CLIENT SCHEMA schemaRef requiredUsers? ( MODE ackMode )? ;
+// Without SCHEMA, the fields of the emitter imply a schema with its name.
+derivedSink : CLIENT requiredUsers? ( MODE ackMode )? ;
 clientBatch : BATCH MAX MESSAGES count MAX SIZE byteSize ;
 
 alterEmitter : EMITTER emitterRef emitterOperation ( ',' emitterOperation )* FORCE? ;

@@ -115,9 +115,11 @@ tensorDimension : dimension | DYNAMIC | BATCH ;
 
 createWasm
     : WASM PROCESSOR freshName FROM inputs filter? USING resourceBinding FILE QUOTED
-      MAX FUEL count MAX MEMORY byteSize branching? stateDependency* wasmRoute+
+      guestFuel? guestMemory? branching? stateDependency* wasmRoute+
       ( ON REJECTED STATE RESET )? ( ON GLOBAL ERROR ( IGNORE | LOG ) )?
     ;
+guestFuel : MAX FUEL count ;
+guestMemory : MAX MEMORY byteSize ;
 resetWasm
     : RESET WASM PROCESSOR wasmRef STATE ( IN DOMAIN domainRef )? FOR
       ( UNBRANCHED | ALL BRANCHES | BRANCH VALUES '{' branchValue ( ',' branchValue )* '}' )

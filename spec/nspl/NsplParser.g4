@@ -86,6 +86,7 @@ createProcessor
 alterStatement
     : ALTER
       ( alterDomain
+      | setDomainText
       | alterSchema
       | alterWireSchema
       | alterBranch
@@ -116,6 +117,8 @@ placementPolicy
     | SUGGEST SEPARATION
     ;
 alterDomain : DOMAIN SET PLACEMENT placementPolicy ;
+// apply sends this, so that SHOW TEXT can give the text back.
+setDomainText : DOMAIN SET TEXT QUOTED ;
 // Only RESUME keeps the rows of materialized relays.
 startDomain : START ( RESUME | startAt )? ;
 // An instant is RFC 3339 text, such as '2026-03-01T10:00:00Z'.
@@ -379,6 +382,7 @@ showStatement
       | GRAPH formatSelector?
       | TRAFFIC formatSelector?
       | ERRORS formatSelector?
+      | TEXT formatSelector?
       | CLUSTER STATUS formatSelector?
       | TRANSACTIONS
       | PLACEMENTS

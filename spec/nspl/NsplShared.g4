@@ -77,7 +77,8 @@ entryBranch : BRANCHED BY branchRef ( SET branchSet ( ',' branchSet )* )? | UNBR
 branchSet : ( ident | BRANCH '.' ident ) '=' expr ;
 setRoute : ( TO relayRef | into ) setClause whereClause? flush? messageError? ;
 windowRoute : ( TO relayRef | into ) setClause whereClause? ranking? messageError? ;
-wasmRoute : TO relayRef setClause? whereClause? messageError? ;
+// A guest fills the listed fields, or else those of its input.
+wasmRoute : ( TO relayRef | into fieldList? ) setClause? whereClause? messageError? ;
 // The routes of an ALTER lead to relays that exist.
 addedRoute : TO relayRef construction flush? messageError? ;
 addedEntryRoute : TO relayRef construction entryBranch? flush? messageError? ;

@@ -25,6 +25,9 @@ defaults:
   - {name: Flush, rule: flush, text: FLUSH IMMEDIATE, without: "`FLUSH`"}
   - {name: TableFlush, rule: flush, text: FLUSH EACH 10ms MAX BATCH SIZE 1MiB, without: "`FLUSH` of an emitter to a table"}
   - {name: MaxBatch, rule: maxBatch, text: WITH MAX BATCH 1000, without: "`WITH MAX BATCH`"}
+  - {name: ClientBatch, rule: clientBatch, text: BATCH MAX MESSAGES 1000 MAX SIZE 1MiB, without: "`BATCH` of `TO CLIENT`"}
+  - {name: GuestFuel, rule: guestFuel, text: MAX FUEL 1000000000, without: "`MAX FUEL` of a WASM processor"}
+  - {name: GuestMemory, rule: guestMemory, text: MAX MEMORY 64MiB, without: "`MAX MEMORY` of a WASM processor"}
   - {name: PayloadField, rule: payloadField, text: FIELD data, without: "`FIELD` of a Redis stream"}
   - {name: ParquetCompression, rule: compression, text: COMPRESSION SNAPPY, without: "`COMPRESSION` of `TO PARQUET`"}
   - {name: LinesCompression, rule: compression, text: COMPRESSION GZIP, without: "`COMPRESSION` of `TO LINES`"}

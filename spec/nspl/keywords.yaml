@@ -107,6 +107,9 @@ foreign:
   - {text: "===", instead: "="}
   - {text: "&&", instead: "AND"}
   - {text: "!", instead: "NOT"}
+  - {text: "^", instead: "pow(x, y)"}
+  - {text: "~", instead: "regexp_like(text, 'pattern')"}
+  - {text: "`", instead: "the name without any quotes"}
   - {text: "${", instead: "a value, or a parameter such as ${name} or ${name:number} in a file for apply, check, run or test"}
 
 # Tokens that stand for many texts, with the words that name them in a diagnostic.

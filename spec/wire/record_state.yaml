@@ -100,6 +100,7 @@ structs:
       - {name: Restoring, type: string, doc: Reference of the RESTORE that has yet to complete it; empty for none.}
       - {name: Resumes, type: u64, doc: "How many of the latest STARTs in a row were START RESUME. Materialized rows count for StartVersion less this."}
       - {name: Rewinds, type: "[]Rewind", doc: The consumer groups that have yet to go back to where its restored state stands.}
+      - {name: Text, type: string, sensitive: true, doc: "What was applied last, with comments. The models may have changed since, but no client has."}
   - name: GroupReader
     doc: A consumer group in one topic. Several ingestors may share it.
     fields:
@@ -630,13 +631,19 @@ structs:
     doc: The effect of DROP NODE for a name that is no member and still holds state.
     fields:
       - {name: Node, type: string, doc: The former member.}
+  - name: TextChange
+    doc: The effect of ALTER DOMAIN SET TEXT.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Base, type: u64, doc: Revision of the domain that the text describes.}
+      - {name: Text, type: string, sensitive: true, doc: The new text.}
 unions:
   - name: RestoreChange
     doc: What a RESTORE changes in one entry.
     variants: [UserImport, DomainImport, VersionImport, ModelImport, StateImport, DomainCompletion]
   - name: Effect
     doc: A change of authoritative state.
-    variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange, DomainRemoval, ResourceRemoval, Cordoning, Relocation, HolderRemoval]
+    variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange, DomainRemoval, ResourceRemoval, Cordoning, Relocation, HolderRemoval, TextChange]
   - name: Command
     doc: What the state machine applies.
     variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover, Reassignment, RaiseRelease, BeginReign, SetHolders, AdvanceRestore, FinishRewind]

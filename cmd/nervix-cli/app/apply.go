@@ -27,6 +27,9 @@ the state that it discards, asks for confirmation, and commits one transaction. 
 the domain has changed in between. Applying a file twice changes nothing. At the end it prints
 the warnings of the domain, such as a broker that refuses connections.
 
+The text is kept with the domain, with its comments and the values of its parameters. SHOW TEXT
+and the console give it back. New comments are no difference, and are kept without a question.
+
 If the file starts a stopped domain, START empties its materialized relays, and the difference
 names them. With --keep-state, apply sends START RESUME instead, which keeps their rows.
 
@@ -144,7 +147,7 @@ func (r *applying) apply(ctx context.Context, session *applier.Session, file *ap
 		return nil
 	}
 	if len(plan.Difference.Changes) == 0 {
-		r.warn(ctx, session, file.Domain)
+		r.conclude(ctx, session, plan)
 		return nil
 	}
 	if err := r.confirm(ctx, file.Domain); err != nil {
@@ -156,13 +159,20 @@ func (r *applying) apply(ctx context.Context, session *applier.Session, file *ap
 	if err := r.printer.Applied(plan.Difference); err != nil {
 		return err
 	}
-	r.warn(ctx, session, file.Domain)
+	r.conclude(ctx, session, plan)
 	return nil
 }
 
-// warn prints the warnings of a domain, which may be applied and do no work.
-func (r *applying) warn(ctx context.Context, session *applier.Session, domain string) {
-	for _, text := range session.Warnings(ctx, domain) {
+// conclude keeps the text, and prints the warnings of the domain, which may be applied and do no work.
+func (r *applying) conclude(ctx context.Context, session *applier.Session, plan *apply.Plan) {
+	var warnings []string
+	if err := session.Keep(ctx, plan); errors.Is(err, failure.CodeTextNotKept) {
+		warnings = []string{err.Error()}
+	} else if err != nil {
+		warnings = []string{"the text is not kept for the console: " + err.Error()}
+	}
+	domain := plan.Difference.Domain
+	for _, text := range append(warnings, session.Warnings(ctx, domain)...) {
 		r.printer.Notice(wire.Notice{Severity: wire.SeverityWarning, UnixNanos: time.Now().UnixNano(), Domain: domain, Text: text})
 	}
 }

@@ -142,6 +142,27 @@ func (s *Session) commit(ctx context.Context, p *apply.Plan, preview *session.Pr
 	return preview, problemOf(text, result, err)
 }
 
+// Keep stores the text of a plan whose changes are made. It does nothing where the text is there already, where the
+// user may not see it, and before every node knows texts.
+func (s *Session) Keep(ctx context.Context, p *apply.Plan) error {
+	if p.Present.Upgrading {
+		return nil
+	}
+	domain, text := p.Difference.Domain, p.Text()
+	if err := cmp.Or(apply.Keepable(domain, text), s.use(ctx, domain)); err != nil {
+		return err
+	}
+	if len(p.Difference.Changes) == 0 {
+		var shown document.DomainText
+		err := s.document(ctx, &statement.ShowText{Format: statement.FormatJson}, &shown)
+		if err != nil || shown.Withheld || shown.Applied && shown.Text == text {
+			return err
+		}
+	}
+	_, err := s.run(ctx, &statement.SetDomainText{Text: text})
+	return err
+}
+
 // Warnings returns what holds a domain up now, such as a broker that refuses connections. A domain that cannot be
 // described has none: what was applied stays applied.
 func (s *Session) Warnings(ctx context.Context, domain string) (warnings []string) {
@@ -251,7 +272,8 @@ func (s *Session) run(ctx context.Context, one statement.Statement) (*client.Res
 	}
 	text := grammar.RenderStatement(one)
 	result, err := s.Client.Run(ctx, client.Command{Text: text, Wait: s.Wait})
-	if create, is := one.(*statement.CreateModel); is && create.Model.ModelKind() == model.KindClient {
+	_, keeps := one.(*statement.SetDomainText)
+	if create, is := one.(*statement.CreateModel); keeps || is && create.Model.ModelKind() == model.KindClient {
 		text = "" // No excerpt shows CONFIG values.
 	}
 	return result, problemOf(text, result, err)

@@ -54,7 +54,7 @@ func Inferencer(file string) (script string, notes []string, err error) {
 			refusals, notes = append(refusals, err), append(notes, fmt.Sprintf("The output '%s' is left out: %v.", port.Name, err))
 			continue
 		}
-		m.Outputs, plan.Outputs = append(m.Outputs, declared), append(plan.Outputs, planner.Tensor(&declared))
+		m.Outputs = append(m.Outputs, declared)
 	}
 	if len(m.Outputs) == 0 {
 		return "", nil, errors.Join(refusals...)
@@ -134,25 +134,20 @@ func declare(port onnx.Port, batched bool) (model.Tensor, error) {
 	return declared, &failure.InvalidTensor{Name: port.Name, Requirement: reason}
 }
 
-// statements writes relays whose fields are the tensors, and the inferencer between them.
+// statements writes a relay whose fields are the input tensors, and the inferencer that reads it.
 func statements(m *model.Inferencer, plan *revision.Inference) string {
-	var features, predictions, inputs, outputs, set []string
+	var features, inputs, outputs []string
 	for i := range m.Tensors {
 		name := contract.TensorField(m.Tensors[i].Tensor.Name)
 		features = append(features, name+" "+grammar.RenderType(onnx.RowType(&plan.Inputs[i])))
-		inputs = append(inputs, grammar.RenderTensor(m.Tensors[i].Tensor)+" = input."+name)
+		inputs = append(inputs, grammar.RenderTensor(m.Tensors[i].Tensor)+" = "+name)
 	}
-	for i, output := range m.Outputs {
-		name := contract.TensorField(output.Name)
-		predictions = append(predictions, name+" "+grammar.RenderType(onnx.RowType(&plan.Outputs[i])))
-		outputs, set = append(outputs, grammar.RenderTensor(output)), append(set, name+" = "+name)
+	for _, output := range m.Outputs {
+		outputs = append(outputs, grammar.RenderTensor(output))
 	}
 	list := func(items []string) string { return strings.Join(items, ", ") }
-	return fmt.Sprintf(`CREATE SCHEMA features (%s);
-CREATE SCHEMA prediction (%s);
-CREATE RELAY features SCHEMA features UNBRANCHED;
-CREATE RELAY predictions SCHEMA prediction UNBRANCHED;
-CREATE INFERENCER predict FROM features USING RESOURCE model FILE %s INPUTS { %s } OUTPUT SCHEMA { %s } UNBRANCHED
-TO predictions SET %s FLUSH EACH 10ms MAX BATCH SIZE 1MiB ON MESSAGE ERROR LOG;`,
-		list(features), list(predictions), grammar.RenderExpr(&model.StringLiteral{Value: m.File}), list(inputs), list(outputs), list(set))
+	return fmt.Sprintf(`CREATE RELAY features (%s);
+CREATE INFERENCER predict FROM features USING RESOURCE model FILE %s INPUTS { %s } OUTPUT SCHEMA { %s }
+INTO predictions FLUSH EACH 10ms MAX BATCH SIZE 1MiB;`,
+		list(features), grammar.RenderExpr(&model.StringLiteral{Value: m.File}), list(inputs), list(outputs))
 }

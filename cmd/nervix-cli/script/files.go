@@ -14,16 +14,23 @@ type File struct{ Name, Text string }
 // Files are read as one script, in their order.
 type Files []File
 
-// between ends a last comment and a last statement that have no end of their own.
-const between = "\n;\n"
+// between ends a last comment and a last statement that have no end of their own. Where they have, a gap of the same
+// length takes its place, because people read the script that apply keeps.
+const between, gap = "\n;\n", "\n\n\n"
 
 // Text returns the script. Unclosed tells whether the files can be joined.
 func (files Files) Text() string {
-	texts := make([]string, len(files))
-	for i := range files {
-		texts[i] = files[i].Text
+	var text strings.Builder
+	for i, file := range files {
+		switch text.WriteString(file.Text); {
+		case i == len(files)-1:
+		case grammar.Ended(file.Text):
+			text.WriteString(gap)
+		default:
+			text.WriteString(between)
+		}
 	}
-	return strings.Join(texts, between)
+	return text.String()
 }
 
 // Unclosed returns the failure of a string or comment that the file leaves open, and that would go on in the next.

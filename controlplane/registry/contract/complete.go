@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"nervix/controlplane/registry/typing"
 	"nervix/controlplane/registry/violation"
-	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
 	"nervix/grammar"
@@ -19,16 +19,17 @@ type Implied struct {
 }
 
 // Complete closes what a statement has left to other models; open is nil for a long one. It returns a copy of the model, and the
-// models that INTO and ENCODE JSON derive. The copy is nil when a model is missing, or after violations.
+// models that INTO, ENCODE JSON and TO CLIENT derive, behind those that Declared has held back. The copy is nil when a model is missing, or after violations.
 // Only what keeps a part open is judged here: the result is resolved like any written model.
 func Complete(m model.Model, open *statement.Abbreviation, models Models, report *violation.Report) (model.Model, []Implied) {
 	if open == nil {
 		open = &statement.Abbreviation{}
 	}
-	c := &completer{resolver: &resolver{models: models, report: report}, model: model.CloneModel(m), open: open}
+	_, held := Declared(m, open)
+	c := &completer{resolver: &resolver{models: Overlay{held, models}, report: report}, model: model.CloneModel(m), open: open, held: held, domain: models}
 	c.step = stepOf(c.model)
 	before := report.Count()
-	for _, close := range []func(){c.closeBranch, c.closeInto, c.closeEntries, c.closeEmitter} {
+	for _, close := range []func(){c.judgeHeld, c.closeBranch, c.closeInto, c.closeEntries, c.closeEmitter, c.closeHeld} {
 		if close(); c.incomplete || report.Count() > before {
 			return nil, nil
 		}
@@ -43,6 +44,12 @@ func Derived(m model.Model, open *statement.Abbreviation) (keys []model.Key) {
 	}
 	if name := m.ModelKey().Name; open.Encoding != nil {
 		return []model.Key{{Kind: model.KindSchema, Name: name}, {Kind: model.KindWireJsonSchema, Name: name}, {Kind: model.KindCodec, Name: name}}
+	} else if open.Schema {
+		return []model.Key{{Kind: model.KindSchema, Name: name}}
+	}
+	_, held := Declared(m, open)
+	for _, each := range held {
+		keys = append(keys, each.Model.ModelKey())
 	}
 	for route, left := range stepOf(m).opened(open) {
 		if left.Into {
@@ -52,8 +59,13 @@ func Derived(m model.Model, open *statement.Abbreviation) (keys []model.Key) {
 	return keys
 }
 
-// LacksKey reports whether a route names a branch without SET, so that Complete may have a key to add.
-func LacksKey(m model.Model) bool {
+// MayLack reports whether Complete may add to a long statement: a key to a route that names a branch without SET, or
+// INHERIT to a TO CLIENT that constructs nothing.
+func MayLack(m model.Model) bool {
+	if emitter, is := m.(*model.Emitter); is {
+		_, client := emitter.Sink.(*model.ClientSink)
+		return client && emitter.Construction.Inherit == nil && len(emitter.Construction.Set) == 0
+	}
 	return slices.ContainsFunc(stepOf(m).routes, func(route outlet) bool {
 		return route.entry != nil && route.entry.Branching.Branch != "" && len(route.entry.Keys) == 0
 	})
@@ -62,10 +74,12 @@ func LacksKey(m model.Model) bool {
 // completer changes its copy of a model in place.
 type completer struct {
 	*resolver
-	model   model.Model
-	step    step
-	open    *statement.Abbreviation
-	implied []Implied
+	model         model.Model
+	step          step
+	open          *statement.Abbreviation
+	implied, held []Implied
+	// domain finds the models of other statements alone.
+	domain Models
 }
 
 // inputBranch returns the branch of the rows that the step reads.
@@ -97,7 +111,16 @@ func (c *completer) closeInto() {
 				return
 			}
 		}
-		schema := c.derive(*route.relay, route, where)
+		var schema *model.Schema
+		switch {
+		case where.filled && open.Fields != nil:
+			schema = &model.Schema{Name: *route.relay, Fields: open.Fields}
+		case where.filled:
+			schema = schemaOf(*route.relay, where.input.Fields)
+		default:
+			route.takeTensors(where)
+			schema = c.derive(*route.relay, route, where)
+		}
 		relay := &model.Relay{Name: schema.Name, Schema: schema.Name, Capacity: 1, Materialized: open.Materialized}
 		switch {
 		case route.entry == nil:
@@ -110,6 +133,17 @@ func (c *completer) closeInto() {
 		}
 		c.implied = append(c.implied, Implied{schema, route.path + ".relay"}, Implied{relay, route.path + ".relay"})
 	}
+}
+
+// takeTensors gives the route of an inferencer all output tensors, unless it has SET.
+func (route *outlet) takeTensors(s *site) {
+	if s.generated == nil || len(route.set) > 0 {
+		return
+	}
+	for _, field := range s.generated.Fields {
+		route.set = append(route.set, model.Assignment{Target: field.Name, Value: &model.FieldReference{Field: field.Name}})
+	}
+	route.construction.Set = route.set
 }
 
 // Find lets the routes of a step see what the step itself derives.
@@ -168,7 +202,7 @@ func (c *completer) derives(relay string) bool {
 	})
 }
 
-// closeEmitter gives a table its columns, and derives what ENCODE JSON implies.
+// closeEmitter gives a table its columns and a client its fields, and derives what ENCODE JSON implies.
 func (c *completer) closeEmitter() {
 	emitter, is := c.model.(*model.Emitter)
 	if !is {
@@ -184,7 +218,8 @@ func (c *completer) closeEmitter() {
 			}
 		}
 	}
-	if c.open.Encoding == nil {
+	if c.open.Encoding == nil && !c.open.Schema {
+		c.inheritDeclared(emitter)
 		return
 	}
 	where := c.site()
@@ -192,18 +227,49 @@ func (c *completer) closeEmitter() {
 		return
 	}
 	schema := c.derive(emitter.Name, constructing("", "construction", nil, &emitter.Construction), where)
+	if c.taken(schema) {
+		schema.Name += sinkSuffix
+	}
+	if client, is := emitter.Sink.(*model.ClientSink); is {
+		client.Schema = schema.Name
+		c.implied = append(c.implied, Implied{schema, "sink"})
+		return
+	}
 	if request, is := emitter.Sink.(*model.HTTPSink); is {
 		readInput(where, fieldsOf(schema), request.Method, request.Path)
 	}
-	wire, codec := grammar.JSONCodec(schema)
+	wire, codec := grammar.JSONCodec(&model.Schema{Name: emitter.Name, Fields: schema.Fields})
+	codec.Schema = schema.Name
 	if rest := c.open.Encoding.Rest; rest != "" {
 		if index, known := SchemaShape(schema).Find(rest); known {
 			wire.Fields[index].Rest = true
 		} else {
-			c.report.Add("codec.rest", &failure.UnknownIdentifier{Name: rest, Suggestion: SchemaShape(schema).Suggest(rest)})
+			c.report.Add("codec.rest", SchemaShape(schema).Unknown(rest))
 		}
 	}
 	c.implied = append(c.implied, Implied{schema, "codec"}, Implied{wire, "codec"}, Implied{codec, "codec"})
+}
+
+// inheritDeclared lets a TO CLIENT that constructs nothing inherit the fields that its schema declares. A long statement
+// whose fields are all optional is valid as it is, and sends nulls.
+func (c *completer) inheritDeclared(emitter *model.Emitter) {
+	if !MayLack(emitter) {
+		return
+	}
+	input, declared := c.relay(c.step.input), c.schema(emitter.Sink.(*model.ClientSink).Schema)
+	if input == nil || declared == nil {
+		return
+	}
+	if long := c.open.Text == ""; long && !slices.ContainsFunc(declared.Fields, func(field typing.Field) bool { return !field.Nullable }) {
+		return
+	}
+	all := &model.InheritAll{}
+	for _, field := range input.Shape.Fields {
+		if _, has := declared.Find(field.Name); !has {
+			all.Except = append(all.Except, field.Name)
+		}
+	}
+	emitter.Construction.Inherit = all
 }
 
 // valuesOf returns the columns of a sink; nil for one that takes payloads.
@@ -234,9 +300,13 @@ func (c *completer) site() *site {
 		*route.relay = standIn
 	}
 	if emitter, is := probe.(*model.Emitter); is {
-		emitter.Codec = standIn
+		if client, is := emitter.Sink.(*model.ClientSink); is {
+			client.Schema = standIn
+		} else {
+			emitter.Codec = standIn
+		}
 	}
-	r := &resolver{models: withStandIn{c.models}, report: &violation.Report{}}
+	r := &resolver{models: withStandIn{c.models}, report: &violation.Report{}, subject: probe}
 	model.VisitModel[Contract](probe, r)
 	// A faulty group is missing in the site, and the routes would be blamed for reading it.
 	for _, found := range r.report.Violations() {

@@ -21,9 +21,10 @@ type outlet struct {
 	// path leads to the route, and built to its construction.
 	path, built string
 	relay       *string
-	// inherit is nil where a route has no such clause.
-	inherit *model.Inherit
-	set     []model.Assignment
+	// construction and inherit are nil where a route has only SET.
+	construction *model.Construction
+	inherit      *model.Inherit
+	set          []model.Assignment
 	// finished are the expressions that read the finished row.
 	finished []model.Expression
 	// ranking is that of a window's route; it may be nil.
@@ -57,7 +58,7 @@ func stepOf(m model.Model) step {
 	case *model.Generator:
 		return step{m.State, &m.Branching, outlets(m.Routes, setOutlet)}
 	case *model.WASMProcessor:
-		return step{input: firstInput(m.Inputs), branching: &m.Branching}
+		return step{firstInput(m.Inputs), &m.Branching, outlets(m.Routes, guestOutlet)}
 	case *model.Emitter:
 		if len(m.Inputs) > 0 {
 			return step{input: m.Inputs[0].Relay}
@@ -82,7 +83,7 @@ func outlets[R any](routes []R, of func(path string, route *R) outlet) []outlet 
 }
 
 func constructing(path, built string, relay *string, m *model.Construction) outlet {
-	route := outlet{path: path, built: built, relay: relay, inherit: &m.Inherit, set: m.Set, finished: []model.Expression{m.Where}}
+	route := outlet{path: path, built: built, relay: relay, construction: m, inherit: &m.Inherit, set: m.Set, finished: []model.Expression{m.Where}}
 	for _, call := range m.Invoke {
 		route.finished = append(route.finished, call.Arguments...)
 	}
@@ -100,6 +101,10 @@ func entryOutlet(path string, m *model.EntryRoute) outlet {
 }
 
 func setOutlet(path string, m *model.SetRoute) outlet {
+	return outlet{path: path, built: path, relay: &m.Relay, set: m.Set}
+}
+
+func guestOutlet(path string, m *model.GuestRoute) outlet {
 	return outlet{path: path, built: path, relay: &m.Relay, set: m.Set}
 }
 

@@ -137,7 +137,7 @@ func (r *resolver) exceptions(path string, except []string, input *typing.Shape)
 		if left[name] {
 			r.report.Add(path, &failure.DuplicateField{Name: name, Construct: "EXCEPT"})
 		} else if _, known := input.Find(name); !known {
-			r.report.Add(path, &failure.UnknownIdentifier{Name: name, Suggestion: input.Suggest(name)})
+			r.report.Add(path, input.Unknown(name))
 		}
 		left[name] = true
 	}
@@ -149,7 +149,7 @@ func (r *resolver) exceptions(path string, except []string, input *typing.Shape)
 func (r *resolver) inheritField(path, name string, leak bool, s *site) (Step, bool) {
 	from, known := s.input.Find(name)
 	if !known {
-		r.report.Add(path, &failure.UnknownIdentifier{Name: name, Suggestion: s.input.Suggest(name)})
+		r.report.Add(path, s.input.Unknown(name))
 		return Step{}, false
 	}
 	source := &s.input.Fields[from]

@@ -283,7 +283,7 @@ type Branch struct {
 // violations and returns the contract; it is nil when there are violations or when a referenced
 // model is missing, which the caller reports (it knows who dropped what).
 func Resolve(m model.Model, models Models, report *violation.Report) Contract {
-	r := &resolver{models: models, report: report}
+	r := &resolver{models: models, report: report, subject: m}
 	before := report.Count()
 	resolved := model.VisitModel[Contract](m, r)
 	if r.incomplete || report.Count() > before {
@@ -296,6 +296,8 @@ func Resolve(m model.Model, models Models, report *violation.Report) Contract {
 type resolver struct {
 	models Models
 	report *violation.Report
+	// subject is the model that is visited.
+	subject model.Model
 	// incomplete is set when a reference leads nowhere.
 	incomplete bool
 	// site is that of the last construction.

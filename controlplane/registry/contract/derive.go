@@ -120,8 +120,12 @@ func (c *completer) derive(name string, route outlet, s *site) *model.Schema {
 	if route.entry != nil {
 		readRow(s, d.ready, route.entry.Keys)
 	}
+	return schemaOf(name, d.Fields())
+}
+
+func schemaOf(name string, fields []typing.Field) *model.Schema {
 	schema := &model.Schema{Name: name}
-	for _, field := range d.Fields() {
+	for _, field := range fields {
 		schema.Fields = append(schema.Fields, model.SchemaField{Name: field.Name, Type: field.Type, Optional: field.Nullable, Sensitive: field.Sensitive})
 	}
 	return schema
@@ -145,7 +149,7 @@ func (c *completer) inherited(route outlet, s *site) (fields []typing.Field) {
 		for i, item := range m.Items {
 			from, known := s.input.Find(item.Field)
 			if !known {
-				c.report.Add(at(path, ".items", i), &failure.UnknownIdentifier{Name: item.Field, Suggestion: s.input.Suggest(item.Field)})
+				c.report.Add(at(path, ".items", i), s.input.Unknown(item.Field))
 				continue
 			}
 			field := s.input.Fields[from]

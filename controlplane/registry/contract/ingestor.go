@@ -133,7 +133,7 @@ func (r *resolver) timestamp(m model.Timestamp, of *Ingestor) *uint32 {
 	}
 	index, known := shape.Find(field.Field)
 	if !known {
-		r.report.Add("timestamp.field", &failure.UnknownIdentifier{Name: field.Field, Suggestion: shape.Suggest(field.Field)})
+		r.report.Add("timestamp.field", shape.Unknown(field.Field))
 		return nil
 	}
 	if kind := shape.Fields[index].Type; kind.Kind != datatype.KindDatetime {

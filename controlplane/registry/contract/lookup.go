@@ -16,7 +16,7 @@ func (r *resolver) VisitHashMap(m *model.HashMap) Contract {
 	r.decodes("codec", codec)
 	index, known := codec.Shape.Find(m.KeyField)
 	if !known {
-		r.report.Add("key_field", &failure.UnknownIdentifier{Name: m.KeyField, Suggestion: codec.Shape.Suggest(m.KeyField)})
+		r.report.Add("key_field", codec.Shape.Unknown(m.KeyField))
 	} else if kind := codec.Shape.Fields[index].Type; !typing.HasEquality(kind) {
 		r.report.Add("key_field", &failure.UnsupportedType{Construct: "KEY of a hash map", Type: typing.TypeText(kind)})
 	}

@@ -53,7 +53,7 @@ func (r *resolver) materialized(path string, relay *Relay) {
 	}
 }
 
-// stateDefault checks DEFAULT: constants for every required field, each field once.
+// stateDefault checks DEFAULT: constants for every required field that the step reads, each field once.
 func (r *resolver) stateDefault(path string, m *model.DefaultState, relay *Relay) *Construction {
 	output := typing.NewOutput(relay.Shape, revision.ColumnSourceOutput, "output")
 	env := r.environment(clause.StateDefault, &frame{built: output})
@@ -69,8 +69,32 @@ func (r *resolver) stateDefault(path string, m *model.DefaultState, relay *Relay
 			built.Steps = append(built.Steps, step)
 		}
 	}
+	read, spared := stateReads(r.subject, relay.Model.Name), false
+	for i, field := range relay.Shape.Fields {
+		if !field.Nullable && !output.Initialized(uint32(i)) && !read[field.Name] {
+			output.Initialize(uint32(i))
+			spared = true
+		}
+	}
+	if spared {
+		r.released(path, "a DEFAULT that leaves out a required field")
+	}
 	r.complete(path, output)
 	return built
+}
+
+// stateReads returns the fields of a relay's state that a model reads.
+func stateReads(m model.Model, relay string) map[string]bool {
+	read := map[string]bool{}
+	model.Expressions(m, func(_ string, whole model.Expression) {
+		model.WalkExpression("", whole, func(_ string, e model.Expression) bool {
+			if field, is := e.(*model.FieldReference); is && field.Scope == model.ScopeRelayState && field.Relay == relay {
+				read[field.Field] = true
+			}
+			return true
+		})
+	})
+	return read
 }
 
 // stateViews returns what relay_state reads.

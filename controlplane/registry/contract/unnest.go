@@ -20,7 +20,7 @@ func (r *resolver) unnest(lists []model.UnnestedList, f *frame) (columns []uint3
 		column, known := f.input.Find(list.Field)
 		switch {
 		case !known:
-			r.report.Add(path, &failure.UnknownIdentifier{Name: list.Field, Suggestion: f.input.Suggest(list.Field)})
+			r.report.Add(path, f.input.Unknown(list.Field))
 		case slices.Contains(columns, column):
 			r.report.Add(path, &failure.DuplicateField{Name: list.Field, Construct: "UNNEST"})
 		case !typing.IsCollection(fields[column].Type):

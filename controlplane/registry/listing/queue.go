@@ -70,7 +70,8 @@ func (d drafter) VisitCreateModel(s *statement.CreateModel) done {
 	if !s.OrReplace && d.Has(s.Model.ModelKey()) {
 		return done{}
 	}
-	for _, m := range registry.Expand(s, d.models) {
+	models, _ := registry.Expand(s, d.models)
+	for _, m := range models {
 		if key := m.ModelKey(); s.OrReplace || !d.Has(key) {
 			d.models[key] = m
 		}

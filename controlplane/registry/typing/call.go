@@ -22,7 +22,10 @@ func (v *visitor) VisitCall(e *model.Call) Expression {
 			v.report.Add(v.path, &failure.NestedAggregate{Function: aggregate.Name})
 			return nil
 		case v.env.Clause == clause.WindowWhere, v.env.Clause == clause.RankingKey:
-			v.report.Add(v.path, &failure.UnsupportedFunctionContext{Function: aggregate.Name, Context: v.env.Clause.Text})
+			v.report.Add(v.path, &failure.UnsupportedFunctionContext{
+				Function: aggregate.Name, Context: v.env.Clause.Text,
+				Advice: "name it in SET first, as in SET x = " + aggregate.Name + "(…) " + v.env.Clause.Text + " x …; that adds a field to the output",
+			})
 			return nil
 		}
 	}
@@ -126,9 +129,9 @@ func (v *visitor) resolve(called *function.Function, arguments []Expression) (da
 	signature, result, match := called.Resolve(types)
 	switch match {
 	case function.WrongArity:
-		v.report.Add(v.path, &failure.InvalidFunctionArity{Function: called.Name, Expected: called.Arity(), Found: len(arguments)})
+		v.report.Add(v.path, &failure.InvalidFunctionArity{Function: called.Name, Expected: called.Arity(), Found: len(arguments), Advice: v.accepted(called)})
 	case function.WrongTypes:
-		v.report.Add(v.path, &failure.UnsupportedFunction{Function: called.Name, Arguments: typeTexts(arguments), Signatures: called.Texts()})
+		v.report.Add(v.path, &failure.UnsupportedFunction{Function: called.Name, Arguments: typeTexts(arguments), Signatures: called.Texts(), Advice: v.accepted(called)})
 	case function.Matched:
 		if signature.Unreleased && v.report.Upgrading {
 			v.report.Add(v.path, &failure.ReleasePending{Feature: called.Name + signature.Text})
@@ -137,6 +140,15 @@ func (v *visitor) resolve(called *function.Function, arguments []Expression) (da
 		return result, true
 	}
 	return datatype.Type{}, false
+}
+
+// accepted lists the signatures of a function. Some functions of lists are named like the aggregate that may be meant.
+func (v *visitor) accepted(called *function.Function) string {
+	text := "accepted: " + strings.Join(called.Texts(), ", ")
+	if _, aggregates := function.LookupAggregate(called.Name); aggregates && v.env.Aggregates == nil {
+		text += "; over several rows, " + advice(called.Name)
+	}
+	return text
 }
 
 func typeTexts(arguments []Expression) []string {
@@ -152,11 +164,8 @@ func advice(name string) string {
 	if _, ok := function.LookupAggregate(name); ok {
 		return strings.ToUpper(name) + " is an aggregate; only SET of a window processor may use it"
 	}
-	if name == "cast" || name == "try_cast" || name == "convert" {
-		return "a cast is written n AS STRING, CAST(a + b AS STRING) or TRY_CAST(text AS I64)"
-	}
-	if name == "secret" {
-		return "secret('name') stands only as the first argument of hmac_sha256"
+	if instead := habit(name); instead != "" {
+		return instead
 	}
 	var names []string
 	for _, candidate := range function.All() {

@@ -208,11 +208,24 @@ func (v *visitor) VisitFieldReference(e *model.FieldReference) Expression {
 	case uninitialized:
 		v.report.Add(v.path, &failure.UninitializedRead{Name: e.Field})
 	case undeclared:
-		v.report.Add(v.path, &failure.UnknownIdentifier{Name: e.Field, Suggestion: "input." + e.Field})
+		v.report.Add(v.path, unknownField(e.Field, "input."+e.Field, nil))
 	case unknown:
-		v.report.Add(v.path, &failure.UnknownIdentifier{Name: e.Field, Suggestion: cmp.Or(v.inPartner(e), view.suggest(e.Field))})
+		v.report.Add(v.path, v.unknown(e, view))
 	}
 	return nil
+}
+
+// unknown returns the failure of a reference that a view does not have.
+func (v *visitor) unknown(e *model.FieldReference, view View) *failure.UnknownIdentifier {
+	fault := unknownField(e.Field, cmp.Or(v.inPartner(e), view.suggest(e.Field)), view.names())
+	if v.env.Aggregates != nil {
+		if _, outcome := v.env.Aggregates.Scopes[model.ScopeInput].read(e.Field); outcome == found {
+			fault.Advice = "a window has many values of it; aggregate it, as in last(" + e.Field + "), or add it to GROUP BY"
+		}
+	} else if v.env.Clause == clause.WindowWhere && fault.Suggestion == "" {
+		fault.Advice += "; this WHERE tests the results, so name a value in SET first, or filter the input with FROM relay WHERE"
+	}
+	return fault
 }
 
 // inPartner returns how to read a bare name that only the right row of a join has; empty for any other.

@@ -120,7 +120,7 @@ func (v *visitor) lookupHashMap(e *model.Call, called *function.Function) Expres
 	}
 	index, known := found.Record.Find(field)
 	if !known {
-		v.report.Add(indexed(v.path, "arguments", 2), &failure.UnknownIdentifier{Name: field, Suggestion: found.Record.Suggest(field)})
+		v.report.Add(indexed(v.path, "arguments", 2), found.Record.Unknown(field))
 		return nil
 	}
 	if key == nil {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nervix/generated/datatype"
+	"nervix/generated/failure"
 	"nervix/grammar/near"
 )
 
@@ -76,12 +77,19 @@ func (s *Shape) Find(name string) (uint32, bool) {
 }
 
 // Suggest returns the field name nearest to a misspelled one; empty when none is near.
-func (s *Shape) Suggest(name string) string {
+func (s *Shape) Suggest(name string) string { return Nearest(name, s.names()) }
+
+// Unknown returns the failure of a name that is none of the fields.
+func (s *Shape) Unknown(name string) *failure.UnknownIdentifier {
+	return unknownField(name, s.Suggest(name), s.names())
+}
+
+func (s *Shape) names() []string {
 	names := make([]string, len(s.Fields))
 	for i := range s.Fields {
 		names[i] = s.Fields[i].Name
 	}
-	return Nearest(name, names)
+	return names
 }
 
 // AllNullable returns the shape with every field nullable, as partial outputs have it.

@@ -18,6 +18,7 @@ const (
 type View interface {
 	read(name string) (*Column, reading)
 	suggest(name string) string
+	names() []string
 }
 
 // States returns the views of materialized states by relay name. The columns of all shapes stand one
@@ -55,6 +56,8 @@ func (r *rows) read(name string) (*Column, reading) {
 }
 
 func (r *rows) suggest(name string) string { return r.shape.Suggest(name) }
+
+func (r *rows) names() []string { return r.shape.names() }
 
 func column(shape *Shape, source revision.ColumnSource, index uint32, prefix string) *Column {
 	field := &shape.Fields[index]
@@ -109,6 +112,8 @@ func (o *Output) read(name string) (*Column, reading) {
 
 func (o *Output) suggest(name string) string { return o.Shape.Suggest(name) }
 
+func (o *Output) names() []string { return o.Shape.names() }
+
 // Finished returns a view of the output after finalisation, where every column has a value.
 func (o *Output) Finished() View { return Rows(o.Shape, o.Source, o.Prefix) }
 
@@ -145,6 +150,8 @@ func (w *working) suggest(name string) string {
 	return w.output.Shape.Suggest(name)
 }
 
+func (w *working) names() []string { return w.input.names() }
+
 // Generated returns what a node generated, except for fields of the output that have a value by now.
 func Generated(output *Output, made *Shape) View { return &generated{output, made} }
 
@@ -179,6 +186,8 @@ func (g *generated) suggest(name string) string {
 	}
 	return g.output.Shape.Suggest(name)
 }
+
+func (g *generated) names() []string { return g.made.names() }
 
 // Alike reports whether two fields have the identical type and nullability.
 func Alike(a, b *Field) bool {

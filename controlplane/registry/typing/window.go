@@ -81,7 +81,7 @@ func (v *visitor) fitsWindow(called *function.Function) bool {
 	case v.env.Updating && !v.env.Latest && needsRows:
 		v.report.Add(v.path, &failure.UnboundedAggregate{Function: called.Name, Advice: advice})
 	case !v.env.Updating && (called.ID == function.WindowVersion || called.ID == function.WindowClosed):
-		v.report.Add(v.path, &failure.UnsupportedFunctionContext{Function: called.Name, Context: "a window without EMIT EACH, whose results are all final"})
+		v.report.Add(v.path, &failure.UnsupportedFunctionContext{Function: called.Name, Context: "a window without EMIT EACH, whose results are all final", Advice: "add EMIT EACH 1s behind GROUP BY"})
 	default:
 		return true
 	}

@@ -168,6 +168,7 @@ func DrawDomain(t *rapid.T, depth int) *record.Domain {
 		Rewinds: canonicaltest.List(t, "Rewinds", 0, max(0, min(3, depth)), func() record.Rewind {
 			return *DrawRewind(t, depth-1)
 		}),
+		Text: canonicaltest.Text().Draw(t, "Text"),
 	}
 }
 
@@ -1575,6 +1576,22 @@ func DrawHolderRemoval(t *rapid.T, _ int) *record.HolderRemoval {
 	}
 }
 
+// TextChange draws values of any shape.
+func TextChange() *rapid.Generator[*record.TextChange] {
+	return rapid.Custom(func(t *rapid.T) *record.TextChange {
+		return DrawTextChange(t, canonicaltest.Depth)
+	})
+}
+
+// DrawTextChange draws a value that nests freely for depth levels.
+func DrawTextChange(t *rapid.T, _ int) *record.TextChange {
+	return &record.TextChange{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Base:   rapid.Uint64().Draw(t, "Base"),
+		Text:   canonicaltest.Text().Draw(t, "Text"),
+	}
+}
+
 // DomainClock draws values of any shape.
 func DomainClock() *rapid.Generator[*record.DomainClock] {
 	return rapid.Custom(func(t *rapid.T) *record.DomainClock {
@@ -1744,9 +1761,9 @@ func Effect() *rapid.Generator[record.Effect] {
 
 // DrawEffect draws a value that nests freely for depth levels.
 func DrawEffect(t *rapid.T, depth int) record.Effect {
-	variants := 15
+	variants := 16
 	if depth <= 0 {
-		variants = 14
+		variants = 15
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Effect") {
 	case 0:
@@ -1777,6 +1794,8 @@ func DrawEffect(t *rapid.T, depth int) record.Effect {
 		return DrawRelocation(t, depth-1)
 	case 13:
 		return DrawHolderRemoval(t, depth-1)
+	case 14:
+		return DrawTextChange(t, depth-1)
 	default:
 		return DrawResourceImport(t, depth-1)
 	}

@@ -183,6 +183,8 @@ struct Domain {
   # StartVersion less this.
   rewinds @13 :List(Rewind);
   # The consumer groups that have yet to go back to where its restored state stands.
+  text @14 :Text;
+  # What was applied last, with comments. The models may have changed since, but no client has.
 }
 
 struct GroupReader {
@@ -1128,6 +1130,16 @@ struct HolderRemoval {
   # The former member.
 }
 
+struct TextChange {
+  # The effect of ALTER DOMAIN SET TEXT.
+  domain @0 :Text;
+  # The domain.
+  base @1 :UInt64;
+  # Revision of the domain that the text describes.
+  text @2 :Text;
+  # The new text.
+}
+
 struct DomainClock {
   # The clock of a running paced domain: domain time is Logical plus Rate times the UTC that has
   # passed since Wall. All parts are nanoseconds.
@@ -1257,6 +1269,7 @@ struct Effect {
     cordoning @13 :Cordoning;
     relocation @14 :Relocation;
     holderRemoval @15 :HolderRemoval;
+    textChange @16 :TextChange;
   }
 }
 

@@ -899,6 +899,7 @@ func DrawAbbreviation(t *rapid.T, depth int) *statement.Abbreviation {
 		Encoding: canonicaltest.Maybe(t, "Encoding", depth > 0, func() *statement.OpenEncoding {
 			return DrawOpenEncoding(t, depth-1)
 		}),
+		Schema: rapid.Bool().Draw(t, "Schema"),
 	}
 }
 
@@ -910,12 +911,15 @@ func OpenRoute() *rapid.Generator[*statement.OpenRoute] {
 }
 
 // DrawOpenRoute draws a value that nests freely for depth levels.
-func DrawOpenRoute(t *rapid.T, _ int) *statement.OpenRoute {
+func DrawOpenRoute(t *rapid.T, depth int) *statement.OpenRoute {
 	return &statement.OpenRoute{
 		Path:         canonicaltest.Text().Draw(t, "Path"),
 		Into:         rapid.Bool().Draw(t, "Into"),
 		Materialized: rapid.Bool().Draw(t, "Materialized"),
 		Branch:       rapid.Bool().Draw(t, "Branch"),
+		Fields: canonicaltest.List(t, "Fields", 0, max(0, min(3, depth)), func() model.SchemaField {
+			return *modeltest.DrawSchemaField(t, depth-1)
+		}),
 	}
 }
 
@@ -1942,6 +1946,34 @@ func DrawRewindIngestor(t *rapid.T, depth int) *statement.RewindIngestor {
 	}
 }
 
+// SetDomainText draws values of any shape.
+func SetDomainText() *rapid.Generator[*statement.SetDomainText] {
+	return rapid.Custom(func(t *rapid.T) *statement.SetDomainText {
+		return DrawSetDomainText(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSetDomainText draws a value that nests freely for depth levels.
+func DrawSetDomainText(t *rapid.T, _ int) *statement.SetDomainText {
+	return &statement.SetDomainText{
+		Text: canonicaltest.Text().Draw(t, "Text"),
+	}
+}
+
+// ShowText draws values of any shape.
+func ShowText() *rapid.Generator[*statement.ShowText] {
+	return rapid.Custom(func(t *rapid.T) *statement.ShowText {
+		return DrawShowText(t, canonicaltest.Depth)
+	})
+}
+
+// DrawShowText draws a value that nests freely for depth levels.
+func DrawShowText(t *rapid.T, _ int) *statement.ShowText {
+	return &statement.ShowText{
+		Format: statement.Format(rapid.Uint8Range(0, 1).Draw(t, "Format")),
+	}
+}
+
 // WrittenMode draws values of any shape.
 func WrittenMode() *rapid.Generator[statement.WrittenMode] {
 	return rapid.Custom(func(t *rapid.T) statement.WrittenMode {
@@ -2124,9 +2156,9 @@ func Statement() *rapid.Generator[statement.Statement] {
 
 // DrawStatement draws a value that nests freely for depth levels.
 func DrawStatement(t *rapid.T, depth int) statement.Statement {
-	variants := 59
+	variants := 61
 	if depth <= 0 {
-		variants = 47
+		variants = 49
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Statement") {
 	case 0:
@@ -2224,26 +2256,30 @@ func DrawStatement(t *rapid.T, depth int) statement.Statement {
 	case 46:
 		return DrawRewindIngestor(t, depth-1)
 	case 47:
-		return DrawCreateModel(t, depth-1)
+		return DrawSetDomainText(t, depth-1)
 	case 48:
-		return DrawAlterModel(t, depth-1)
+		return DrawShowText(t, depth-1)
 	case 49:
-		return DrawDropModel(t, depth-1)
+		return DrawCreateModel(t, depth-1)
 	case 50:
-		return DrawResetState(t, depth-1)
+		return DrawAlterModel(t, depth-1)
 	case 51:
-		return DrawShowCreate(t, depth-1)
+		return DrawDropModel(t, depth-1)
 	case 52:
-		return DrawDescribeModel(t, depth-1)
+		return DrawResetState(t, depth-1)
 	case 53:
-		return DrawDescribeRelocation(t, depth-1)
+		return DrawShowCreate(t, depth-1)
 	case 54:
-		return DrawLookup(t, depth-1)
+		return DrawDescribeModel(t, depth-1)
 	case 55:
-		return DrawRelocate(t, depth-1)
+		return DrawDescribeRelocation(t, depth-1)
 	case 56:
-		return DrawGrantRight(t, depth-1)
+		return DrawLookup(t, depth-1)
 	case 57:
+		return DrawRelocate(t, depth-1)
+	case 58:
+		return DrawGrantRight(t, depth-1)
+	case 59:
 		return DrawRevokeRight(t, depth-1)
 	default:
 		return DrawCreateToken(t, depth-1)

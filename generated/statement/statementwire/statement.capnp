@@ -536,6 +536,8 @@ struct Abbreviation {
   # The routes that leave something open in written order.
   encoding @4 :OpenEncoding;
   # Present for ENCODE JSON.
+  schema @5 :Bool;
+  # The schema of TO CLIENT is derived from what the emitter constructs.
 }
 
 struct OpenRoute {
@@ -549,6 +551,8 @@ struct OpenRoute {
   branch @3 :Bool;
   # The route of an ingestor or reingestor has the branch of its relay. With INTO, the rows keep
   # theirs.
+  fields @4 :List(Model.SchemaField);
+  # Those that INTO of a WASM processor lists; empty for those of its input.
 }
 
 struct OpenEncoding {
@@ -1083,6 +1087,18 @@ struct RewindIngestor {
   # All of its data when absent.
 }
 
+struct SetDomainText {
+  # Keeps the text that describes the selected domain.
+  text @0 :Text;
+  # It may hold CONFIG values.
+}
+
+struct ShowText {
+  # Shows the text that was applied to the selected domain, or else its short form.
+  format @0 :Format;
+  # Form of the answer.
+}
+
 struct WrittenMode {
   # A publishing mode as SET MODE writes it.
   union {
@@ -1232,5 +1248,7 @@ struct Statement {
     showTraffic @57 :ShowTraffic;
     showErrors @58 :ShowErrors;
     rewindIngestor @59 :RewindIngestor;
+    setDomainText @60 :SetDomainText;
+    showText @61 :ShowText;
   }
 }

@@ -50,7 +50,11 @@ func Parse(text string) (Path, *failure.InvalidJSONPath) {
 		path = append(path, step)
 	}
 	if reason != "" {
-		return nil, &failure.InvalidJSONPath{Path: text, Reason: reason}
+		fault := &failure.InvalidJSONPath{Path: text, Reason: reason}
+		if strings.Count(text, "*") > 1 || strings.Contains(text, "[?") || strings.Contains(text, "..") {
+			fault.Advice = "a codec WITH JAQ TRANSFORMATIONS can search and flatten lists, as with .attributes[] | select(.key == \"k\") | .value"
+		}
+		return nil, fault
 	}
 	return path, nil
 }

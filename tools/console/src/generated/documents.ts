@@ -531,6 +531,20 @@ export interface Plan {
   graph: Graph;
   /** Where each definition of the draft stands in the text. */
   places: Place[];
+  /** The statement that keeps the text for SHOW TEXT, to be run last and outside of the transaction. It holds CONFIG values. Absent if the text is kept already, or cannot be. */
+  keep?: string;
+}
+
+/** A text that describes a domain as it is. */
+export interface DomainText {
+  /** Its name. */
+  domain: string;
+  /** Applying it changes no definition. */
+  text: string;
+  /** It is the text of the last apply, with its comments. Otherwise it is the short form, without START. */
+  applied: boolean;
+  /** The user lacks CHANGE, and so gets the short form with masked CONFIG values. */
+  withheld?: boolean;
 }
 
 /** A piece of the text. */
