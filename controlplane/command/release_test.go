@@ -49,6 +49,25 @@ func TestNothingIsHandedOverBeforeTheRaise(t *testing.T) {
 	n.must("s", "d", relocate)
 }
 
+func TestTextsAndNewShortFormsWaitForTheRaise(t *testing.T) {
+	n, upgrade := startUpgrading(t)
+	n.must("s", "", "CREATE DOMAIN d;")
+	const rows = "CREATE RELAY rows (n I64, m I64) WITH MATERIALIZED STATE LAST BY TIMESTAMP;"
+	n.must("s", "d", rows)
+	later := []string{
+		"ALTER DOMAIN SET TEXT '" + rows + "';", "CREATE EMITTER e FROM rows TO CLIENT;", "CREATE JUNCTION p FROM rows INTO p SET x = pi();",
+		"CREATE JUNCTION j FROM rows USING MATERIALIZED STATE rows DEFAULT {n = 0} INTO j SET x = relay_state.rows.n;",
+	}
+	for _, text := range later {
+		_, err := n.run("s", "d", text)
+		require.ErrorIs(t, err, failure.CodeReleasePending, text)
+	}
+	upgrade()
+	for _, text := range later {
+		n.must("s", "d", text)
+	}
+}
+
 func TestNewWindowsAndJoinsWaitForTheRaise(t *testing.T) {
 	n, upgrade := startUpgrading(t)
 	n.must("s", "", "CREATE DOMAIN d;")

@@ -114,6 +114,44 @@ func TestAPlanIsWhatItsStatementsDo(t *testing.T) {
 	require.Equal(t, plan.Graph.Edges, decoded[document.Graph](t, must(t, admin, "SHOW GRAPH;")).Edges)
 }
 
+func TestTheTextOfAPlanIsKeptForThoseWhoSeeItsValues(t *testing.T) {
+	admin, ann, admins, anns := editors(t, "READ ON DOMAIN d")
+	shown := func(c *client.Client) document.DomainText {
+		return decoded[document.DomainText](t, must(t, c, "SHOW TEXT FORMAT JSON;"))
+	}
+	text := "-- the former one was hunter1\n" + secretClient + "\nCREATE RELAY rows (id I64);"
+	plan := decoded[document.Plan](t, admins.plan(text))
+	check(t, admin, plan.Keep, failure.CodeTextNotKept)
+	must(t, admin, "BEGIN;"+strings.Join(plan.Statements, "\n")+"COMMIT;")
+	must(t, admin, plan.Keep)
+	require.Equal(t, document.DomainText{Domain: "d", Text: text, Applied: true}, shown(admin))
+	require.Empty(t, decoded[document.Plan](t, admins.plan(text)).Keep)
+
+	withheld := shown(ann)
+	require.True(t, withheld.Withheld && !withheld.Applied)
+	require.NotContains(t, withheld.Text, "hunter")
+	asReader := decoded[document.Plan](t, anns.plan(withheld.Text))
+	require.Empty(t, asReader.Difference.Changes)
+	require.Empty(t, asReader.Keep)
+
+	comment := decoded[document.Plan](t, admins.plan(text+" -- new"))
+	require.Empty(t, comment.Difference.Changes)
+	must(t, admin, comment.Keep)
+	require.Equal(t, text+" -- new", shown(admin).Text)
+	require.Equal(t, comment.Revision, decoded[document.Graph](t, must(t, admin, "SHOW GRAPH;")).Revision)
+
+	must(t, admin, "ALTER RELAY rows SET CAPACITY 2;")
+	require.False(t, shown(admin).Applied)
+	require.Contains(t, shown(admin).Text, "\nCREATE RELAY rows (id I64) CAPACITY 2;\n")
+	must(t, admin, "ALTER RELAY rows SET CAPACITY 1;")
+	require.True(t, shown(admin).Applied)
+
+	must(t, admin, "DROP CLIENT broker;")
+	must(t, admin, secretClient)
+	require.False(t, shown(admin).Applied, "the text went with the values that it held")
+	check(t, admin, "ALTER DOMAIN SET TEXT $$"+text+"--"+strings.Repeat("x", 256<<10)+"$$;", failure.CodeTextNotKept)
+}
+
 func TestAPlanOfANewDomainCreatesItFirst(t *testing.T) {
 	admin, _, admins, _ := editors(t)
 	must(t, admin, "DROP DOMAIN d;")

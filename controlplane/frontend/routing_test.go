@@ -205,6 +205,8 @@ var routes = []struct {
 	{"SHOW GRAPH;", statement.ClassRead, "", ""},
 	{"SHOW TRAFFIC;", statement.ClassRead, "", ""},
 	{"SHOW ERRORS;", statement.ClassRead, "", ""},
+	{"SHOW TEXT;", statement.ClassRead, "", ""},
+	{"ALTER DOMAIN SET TEXT '';", statement.ClassAdmin, failure.CodeTextNotKept, failure.CodeNotQueueable},
 	{"SHOW MODELS;", statement.ClassRead, "", failure.CodeNotQueueable},
 	{"SHOW CREATE DOMAIN d;", statement.ClassRead, "", ""},
 	{"SHOW TRANSACTIONS;", statement.ClassRead, "", ""},

@@ -32,7 +32,8 @@ func texts(g *registry.Graph) (all []string) {
 }
 
 func TestShortStatementsAreTheirFullForms(t *testing.T) {
-	const branched = " BRANCHED BY by_tenant"
+	const branched, batch = " BRANCHED BY by_tenant", " BATCH MAX MESSAGES 1000 MAX SIZE 1MiB"
+	const inferencer = "CREATE INFERENCER n FROM orders USING RESOURCE m FILE 'n' INPUTS {'x' DENSE TENSOR<F32>[] = amount AS F32} OUTPUT SCHEMA {'Y:0' DENSE TENSOR<F32>[DYNAMIC]}"
 	derived := func(fields string) string { return "CREATE RELAY r (" + fields + ")" + branched + ";" }
 	for short, full := range map[string]string{
 		"CREATE JUNCTION j FROM orders INTO r WHERE amount > 1": derived("tenant STRING, amount I32, note STRING OPTIONAL, card STRING SENSITIVE") +
@@ -81,11 +82,40 @@ func TestShortStatementsAreTheirFullForms(t *testing.T) {
 			CREATE SCHEMA e (at DATETIME, n I32); CREATE WIRE JSON SCHEMA e MODE LOOSE (at STRING, n INTEGER);
 			CREATE CODEC e FROM WIRE JSON SCHEMA e TO SCHEMA e ENCODE at AS RFC3339;
 			CREATE EMITTER e FROM orders TO HTTP web PATH concat('/', input.tenant) ENCODE USING e SET at = now(), n = input.amount`,
+		"CREATE INGESTOR i FROM CLIENT (a I64, b STRING) INTO r; CREATE EMITTER e FROM r TO CLIENT; CREATE SCHEMA s (b STRING); CREATE EMITTER f FROM r TO CLIENT SCHEMA s" + batch: `
+			CREATE SCHEMA i (a I64, b STRING); CREATE RELAY r (a I64, b STRING); CREATE INGESTOR i FROM CLIENT SCHEMA i TO r INHERIT ALL UNBRANCHED;
+			CREATE SCHEMA e (a I64, b STRING); CREATE EMITTER e FROM r TO CLIENT SCHEMA e INHERIT ALL` + batch + `;
+			CREATE SCHEMA s (b STRING); CREATE EMITTER f FROM r TO CLIENT SCHEMA s INHERIT ALL EXCEPT a` + batch,
+		"CREATE WASM PROCESSOR g FROM orders USING RESOURCE m FILE 'g' INTO r (sum I64) INTO q": derived("sum I64") +
+			"CREATE RELAY q (tenant STRING, amount I32, note STRING OPTIONAL, card STRING SENSITIVE)" + branched + ";" +
+			"CREATE WASM PROCESSOR g FROM orders USING RESOURCE m FILE 'g' MAX FUEL 1000000000 MAX MEMORY 64MiB" + branched + " TO r TO q",
+		inferencer + " INTO r": derived("y_0 VEC<F32>") + inferencer + branched + " TO r SET y_0 = y_0",
+		// The relay keeps a name that it shares with a step of other fields.
+		"CREATE INGESTOR r FROM ENDPOINT '/' DECODE TEXT (a STRING) INTO r INHERIT ALL SET n = length(a); CREATE EMITTER r FROM r TO CLIENT INHERIT n": `
+			CREATE VHOST localhost localhost; CREATE ENDPOINT r ON localhost PATH '/' TYPE HTTP;
+			CREATE SCHEMA r_source (a STRING); CREATE CODEC r FROM TEXT TO SCHEMA r_source; CREATE RELAY r (a STRING, n I64);
+			CREATE INGESTOR r FROM ENDPOINT r DECODE USING r TO r INHERIT ALL SET n = length(input.a) UNBRANCHED;
+			CREATE SCHEMA r_sink (n I64); CREATE EMITTER r FROM r TO CLIENT SCHEMA r_sink INHERIT n` + batch,
+		"CREATE INGESTOR r FROM CLIENT (a STRING) INTO r INHERIT ALL SET a = lower(a)": `
+			CREATE RELAY r (a STRING); CREATE INGESTOR r FROM CLIENT SCHEMA r TO r INHERIT ALL SET a = lower(input.a) UNBRANCHED`,
+		"CREATE OR REPLACE JOIN orders FROM orders WITH HTTP web PATH '/' DECODE TEXT (tier STRING) ON MISSING DROP INTO r SET tier = right.tier": derived("tier STRING") + `
+			CREATE SCHEMA orders_source (tier STRING); CREATE CODEC orders FROM TEXT TO SCHEMA orders_source;
+			CREATE JOIN orders FROM orders WITH HTTP web PATH '/' DECODE USING orders ON MISSING DROP` + branched + " TO r SET tier = right.tier",
 	} {
 		expanded := registrytest.Graph(t, ordersRelay+short)
 		require.Equal(t, texts(registrytest.Graph(t, ordersRelay+full)), texts(expanded), short)
 		require.Equal(t, texts(expanded), texts(registrytest.Graph(t, strings.Join(texts(expanded), ";"))), "the full form stands by itself")
 	}
+}
+
+func TestALongStatementThatSendsNullsToAClientKeepsItsMeaning(t *testing.T) {
+	inherit := func(batch string) model.Inherit {
+		graph := registrytest.Graph(t, "CREATE RELAY r (a I64 OPTIONAL); CREATE EMITTER e FROM r TO CLIENT SCHEMA r"+batch)
+		m, _ := graph.Find(model.Key{Kind: model.KindEmitter, Name: "e"})
+		return m.(*model.Emitter).Construction.Inherit
+	}
+	require.Nil(t, inherit(" BATCH MAX MESSAGES 1 MAX SIZE 1MiB"))
+	require.Equal(t, &model.InheritAll{}, inherit(""))
 }
 
 const shortGraph = ordersRelay + `
@@ -96,6 +126,9 @@ CREATE JUNCTION split FROM firsts INTO late WHERE amount < 0 INTO latest MATERIA
 CREATE JUNCTION priced FROM orders USING MATERIALIZED STATE latest REQUIRED SKIP INTO priced SET n = relay_state.latest.amount;
 CREATE EMITTER out FROM late TO POSTGRES db INSERT TO TABLE t;
 CREATE EMITTER hook FROM priced TO HTTP web PATH '/' ENCODE JSON;
+CREATE INGESTOR sales FROM CLIENT (cents I64) INTO sales INHERIT ALL SET euros = cents / 100;
+CREATE EMITTER sales FROM sales TO CLIENT INHERIT euros;
+CREATE EMITTER firsts FROM firsts TO CLIENT;
 `
 
 func TestOrderOfShortStatementsDoesNotMatter(t *testing.T) {
@@ -155,6 +188,8 @@ func TestMistakesOfShortStatementsPointToTheirClauses(t *testing.T) {
 		"CREATE INGESTOR i FROM ENDPOINT '/in' ON site DECODE JSON (a I64) INTO r":                                     {failure.CodeUnknownReference, "site"},
 		"CREATE INGESTOR i FROM ENDPOINT '/in' DECODE JSON (a I64 AS EPOCH) INTO r":                                    {failure.CodeCodecEncoding, "AS EPOCH"},
 		"CREATE INGESTOR i FROM ENDPOINT '/in' DECODE JSON (a I64) INTO r BRANCHED BY by_tenant":                       {failure.CodeMissingSet, "BRANCHED BY by_tenant"},
+		"CREATE INGESTOR i FROM ENDPOINT '/in' DECODE JSON (a I64 AS EPOCH) INTO i SET b = a":                          {failure.CodeCodecEncoding, "AS EPOCH"},
+		"CREATE EMITTER e FROM orders TO CLIENT":                                                                       {failure.CodeSensitiveLeak, "CLIENT"},
 		"CREATE JUNCTION j FROM later INTO r; ALTER JUNCTION j SET DETACHED; CREATE RELAY later (a I64)":               {failure.CodeUnknownReference, "later"},
 	} {
 		request, err := grammar.Parse(text)
