@@ -283,5 +283,5 @@ CREATE EMITTER cut FROM one, two TO CLIENT SCHEMA wide INHERIT ALL BATCH MAX MES
 func TestAnUnfitClientEmitterIsRefused(t *testing.T) {
 	_, c := withPrograms(t)
 	require.ErrorContains(t, run(t, c, "CREATE EMITTER e FROM r TO CLIENT SCHEMA note INHERIT ALL BATCH MAX MESSAGES 1 MAX SIZE 1KiB;").Err(), "why")
-	require.ErrorIs(t, run(t, c, "CREATE EMITTER e FROM r TO CLIENT SCHEMA s INHERIT ALL;").Err(), failure.ClassSyntax)
+	require.ErrorIs(t, run(t, c, "CREATE EMITTER e FROM r TO CLIENT SCHEMA s BATCH MAX MESSAGES 1;").Err(), failure.ClassSyntax)
 }
