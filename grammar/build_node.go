@@ -13,12 +13,23 @@ func (b *builder) detached(path string, tree nspl.IAttachmentContext) bool {
 
 func (b *builder) junction(tree nspl.ICreateJunctionContext, detached bool) model.Model {
 	inputs, collect := b.inputs("", tree.Inputs())
-	return &model.Junction{
+	built := &model.Junction{
 		Name: b.folded("name", tree.FreshName()), Detached: detached,
 		Inputs: inputs, Collect: collect, Filter: b.filter(tree.Filter()),
 		Branching: b.ownBranching(tree.Branching()), States: b.states(tree.AllStateDependency()),
 		Routes: b.routes(tree.AllRoute()), Unnest: b.unnest(tree.Unnest()),
 	}
+	if selection := tree.Selection(); selection != nil {
+		for i, key := range selection.AllSortKey() {
+			at := list("", "order", i)
+			b.mark(at, key)
+			built.Order = append(built.Order, model.RankingKey{Value: b.expr(join(at, "value"), key.Expr(), 0), Descending: b.flag(join(at, "descending"), key.DESC())})
+		}
+		if selection.Count() != nil {
+			built.Limit = b.count("limit", selection.Count())
+		}
+	}
+	return built
 }
 
 func (b *builder) unnest(tree nspl.IUnnestContext) (lists []model.UnnestedList) {

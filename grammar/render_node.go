@@ -36,6 +36,7 @@ func (r renderer) VisitGenerator(m *model.Generator) string {
 // VisitJunction renders CREATE JUNCTION.
 func (r renderer) VisitJunction(m *model.Junction) string {
 	return r.create(m.Detached, "JUNCTION", m.Name) + r.from(m.Inputs, m.Collect, m.Filter) + prefixed(" UNNEST ", each(m.Unnest, ", ", RenderUnnested)) +
+		prefixed(" ", RenderRanking(&model.Ranking{Keys: m.Order, Limit: m.Limit})) +
 		" " + renderBranching(m.Branching) + r.states(m.States) + each(m.Routes, "", r.route)
 }
 
@@ -79,21 +80,21 @@ func windowExtent(m *model.WindowProcessor) string {
 	return " WIDTH" + windowBound(m.Width) + " STEP" + windowBound(m.Step) + windowAlignment(m.Alignment)
 }
 
-// RenderRanking renders ORDER BY of a window route; nil gives no text.
+// RenderRanking renders ORDER BY and LIMIT; nil gives no text.
 func RenderRanking(m *model.Ranking) string {
 	if m == nil {
 		return ""
 	}
-	text := "ORDER BY " + each(m.Keys, ", ", func(key model.RankingKey) string {
+	text := prefixed("ORDER BY ", each(m.Keys, ", ", func(key model.RankingKey) string {
 		if key.Descending {
 			return RenderExpr(key.Value) + " DESC"
 		}
 		return RenderExpr(key.Value)
-	})
+	}))
 	if m.Limit > 0 {
 		text += fmt.Sprintf(" LIMIT %d", m.Limit)
 	}
-	return text + prefixed(" RANK AS ", m.Field)
+	return strings.TrimPrefix(text, " ") + prefixed(" RANK AS ", m.Field)
 }
 
 func windowAlignment(m *model.WindowAlignment) string {

@@ -250,6 +250,9 @@ func (d *description) junction(m *model.Junction) {
 	if len(m.Unnest) > 0 {
 		d.line("unnest", join(m.Unnest, grammar.RenderUnnested))
 	}
+	if selection := grammar.RenderRanking(&model.Ranking{Keys: m.Order, Limit: m.Limit}); selection != "" {
+		d.line("selection", selection)
+	}
 	d.line("branch-local", true)
 	d.routes(m.Routes, m.Branching)
 	d.localMetrics()

@@ -13,6 +13,7 @@ var simple = map[int]*clause.Clause{
 	nspl.NsplParserRULE_defaultSet:         clause.StateDefault,
 	nspl.NsplParserRULE_deduplicateOn:      clause.DeduplicateKey,
 	nspl.NsplParserRULE_orderBy:            clause.OrderKey,
+	nspl.NsplParserRULE_sortKey:            clause.OrderKey,
 	nspl.NsplParserRULE_rankingKey:         clause.RankingKey,
 	nspl.NsplParserRULE_latestBy:           clause.LatestDelete,
 	nspl.NsplParserRULE_joinMatch:          clause.JoinDelete,

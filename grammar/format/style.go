@@ -123,6 +123,7 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_createReingestor:   {words: []int{nspl.NsplParserFROM}},
 		nspl.NsplParserRULE_createJunction:     {words: []int{nspl.NsplParserFROM}},
 		nspl.NsplParserRULE_unnest:             {clause: true, group: true, list: true},
+		nspl.NsplParserRULE_selection:          {clause: true, group: true, list: true, words: []int{nspl.NsplParserLIMIT}},
 		nspl.NsplParserRULE_createDeduplicator: {words: []int{nspl.NsplParserFROM}},
 		nspl.NsplParserRULE_deduplicateOn:      {clause: true, group: true, list: true},
 		nspl.NsplParserRULE_maxTime:            {clause: true},

@@ -23,7 +23,7 @@ contexts:
   - {name: SourcePredicate, text: FROM … WHERE, doc: "Source predicate of a processor.", scopes: {bare: Input, input: Input, branch: Branch, relay_state: State}}
   - {name: Filter, text: FILTER WHERE, doc: "FILTER WHERE of a processor.", scopes: {bare: Input, input: Input, branch: Branch, relay_state: State}}
   - {name: DeduplicateKey, text: DEDUPLICATE ON, doc: "Key of a deduplicator.", scopes: {bare: Input, input: Input, relay_state: State}}
-  - {name: OrderKey, text: BY, doc: "Ordering of a reorderer.", scopes: {bare: Input, input: Input, relay_state: State}}
+  - {name: OrderKey, text: BY, doc: "Ordering of a reorderer or a junction.", scopes: {bare: Input, input: Input, relay_state: State}}
   - {name: RouteSet, text: SET, doc: "SET of a transforming route.", scopes: {bare: Working, message: Working, input: Input, output: Built, branch: Branch, relay_state: State}}
   - {name: RouteWhere, text: WHERE, doc: "WHERE of a transforming route.", scopes: {bare: Finished, message: Finished, input: Input, output: Finished, branch: Branch, relay_state: State}}
   - {name: ReingestorBranch, text: BRANCHED BY … SET, doc: "Key construction of a reingestor's route; relay_state is that of the incoming branch.", scopes: {bare: Built, branch: Built, message: Finished, output: Finished, input: Input, relay_state: State}}

@@ -14,6 +14,8 @@ structs:
       - {name: States, type: "[]StateDependency", quiesce: ENTITY_PAUSE, aspect: materialized dependencies, doc: Dependencies in written order.}
       - {name: Routes, type: "[]Route", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
       - {name: Unnest, type: "[]UnnestedList", quiesce: ENTITY_PAUSE, aspect: structure, doc: "UNNEST: the routes get one row for each element of these lists, which run side by side. The other fields are repeated."}
+      - {name: Order, type: "[]RankingKey", quiesce: ENTITY_PAUSE, aspect: structure, doc: "ORDER BY: the routes get the rows at the end of the input, sorted. Ties keep their order."}
+      - {name: Limit, type: u64, bound: Count, quiesce: ENTITY_PAUSE, aspect: structure, doc: "LIMIT: the most rows that the routes get of the whole input; 0 when absent."}
   - name: UnnestedList
     doc: One list of UNNEST. For the routes, its element takes its place in the input.
     fields:
@@ -80,7 +82,7 @@ structs:
       - {name: Delete, type: "?Expression", doc: "DELETE WHEN: a row for which it is true removes its key."}
   - name: RankingKey
     doc: One item of ORDER BY; nulls come last in both directions.
-    fields: [{name: Value, type: Expression, doc: A scalar of the finished row.}, {name: Descending, type: bool, doc: DESC.}]
+    fields: [{name: Value, type: Expression, doc: "A scalar of the finished row, or of the input of a junction."}, {name: Descending, type: bool, doc: DESC.}]
   - name: Ranking
     doc: ORDER BY of a window route. It sorts the rows of one window after WHERE; ties go by the grouped fields.
     fields:

@@ -23,9 +23,11 @@ inputOperation
     | SET attachment
     ;
 
-createJunction : JUNCTION freshName FROM inputs filter? unnest? branching? stateDependency* route+ ;
+createJunction : JUNCTION freshName FROM inputs filter? ( unnest | selection )? branching? stateDependency* route+ ;
 unnest : UNNEST unnestedList ( ',' unnestedList )* ;
 unnestedList : field ( AS freshField )? ;
+selection : ORDER BY sortKey ( ',' sortKey )* ( LIMIT count )? | LIMIT count ;
+sortKey : expr ( ASC | DESC )? ;
 createDeduplicator
     : DEDUPLICATOR freshName FROM inputs filter? deduplicateOn maxTime branching? stateDependency* route+
     ;

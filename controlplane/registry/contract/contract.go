@@ -61,6 +61,8 @@ type Operation interface{ accept(OperationVisitor) }
 type Junction struct {
 	// Unnest are the columns of the input that hold those lists.
 	Unnest []uint32
+	// Selection is nil without ORDER BY and LIMIT.
+	Selection *Ranking
 }
 
 // Reingest passes every row to the branch that its route builds; a route without a key construction

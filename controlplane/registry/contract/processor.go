@@ -58,7 +58,9 @@ func setRouteForms(routes []model.SetRoute) []form {
 func (r *resolver) VisitJunction(m *model.Junction) Contract {
 	return r.processor(
 		&common{m.Detached, m.Inputs, m.Collect, m.Filter, m.Branching.Branch, m.States, routeForms(m.Routes)},
-		func(f *frame) Operation { return &Junction{Unnest: r.unnest(m.Unnest, f)} }, transforming("a junction"),
+		func(f *frame) Operation {
+			return &Junction{Unnest: r.unnest(m.Unnest, f), Selection: r.selection(m, f)}
+		}, transforming("a junction"),
 	)
 }
 

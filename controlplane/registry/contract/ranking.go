@@ -11,7 +11,7 @@ import (
 	"nervix/generated/revision"
 )
 
-// Ranking sorts the finished rows of each window.
+// Ranking sorts the finished rows of each window, or the input of a junction.
 type Ranking struct {
 	Model *model.Ranking
 	// Keys has the value of each key of the Model.
@@ -82,13 +82,18 @@ func (r *resolver) ranking(path string, m *model.Ranking, built *Construction) *
 	}
 	for i := range m.Keys {
 		path := at(path, ".ranking.keys", i) + ".value"
-		ranking.Keys = append(ranking.Keys, r.scalar(path, env, m.Keys[i].Value))
+		ranking.Keys = append(ranking.Keys, r.sortKey(path, env, m.Keys[i].Value))
 		withoutRank(path, ranking.Keys[i])
-		if key := ranking.Keys[i]; key != nil && !readsField(key) {
-			r.report.Add(path, &failure.MisplacedClause{Clause: "a constant in ORDER BY", Requirement: "sorts nothing; name a field of the route, without quotes"})
-		}
 	}
 	return ranking
+}
+
+func (r *resolver) sortKey(path string, env *typing.Environment, e model.Expression) typing.Expression {
+	key := r.scalar(path, env, e)
+	if key != nil && !readsField(key) {
+		r.report.Add(path, &failure.MisplacedClause{Clause: "a constant in ORDER BY", Requirement: "sorts nothing; name a field of the route, without quotes"})
+	}
+	return key
 }
 
 func readsField(e typing.Expression) (reads bool) {

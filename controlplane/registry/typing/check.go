@@ -157,7 +157,11 @@ func (c *checker) check(path string, e model.Expression) Expression {
 	}
 	c.depth++
 	defer func() { c.depth-- }()
-	return model.VisitExpression[Expression](e, &visitor{c, path})
+	typed := model.VisitExpression[Expression](e, &visitor{c, path})
+	if typed != nil {
+		typed.setWritten(e)
+	}
+	return typed
 }
 
 // visitor types one expression at its path.

@@ -2,6 +2,7 @@ package typing
 
 import (
 	"nervix/generated/function"
+	"nervix/generated/model"
 	"nervix/generated/revision"
 )
 
@@ -9,18 +10,26 @@ import (
 type Expression interface {
 	// Facts returns what is statically known of the value.
 	Facts() Facts
-	isExpression()
+	// Written returns what it was typed from; nil for a part that nobody wrote.
+	Written() model.Expression
+	setWritten(model.Expression)
 }
 
 // facts is embedded by every variant.
 type facts struct{ value Facts }
 
-func (f *facts) Facts() Facts  { return f.value }
-func (f *facts) isExpression() {}
+func (f *facts) Facts() Facts { return f.value }
+
+// source is embedded by every variant.
+type source struct{ written model.Expression }
+
+func (s *source) Written() model.Expression     { return s.written }
+func (s *source) setWritten(e model.Expression) { s.written = e }
 
 // Constant is a literal; the member that belongs to its type holds the value.
 type Constant struct {
 	facts
+	source
 	// Null marks a typed null; every other member is zero then.
 	Null bool
 	// Integer holds I64 values.
@@ -36,6 +45,7 @@ type Constant struct {
 // Column reads a column of a row source.
 type Column struct {
 	facts
+	source
 	Source revision.ColumnSource
 	Index  uint32
 	// Path names the field in errors, such as input.amount.
@@ -45,6 +55,7 @@ type Column struct {
 // Unary is a prefix operation.
 type Unary struct {
 	facts
+	source
 	Operation revision.UnaryOperation
 	Operand   Expression
 }
@@ -52,6 +63,7 @@ type Unary struct {
 // Binary is an infix operation over two values of the identical type.
 type Binary struct {
 	facts
+	source
 	Operation   revision.BinaryOperation
 	Left, Right Expression
 }
@@ -59,6 +71,7 @@ type Binary struct {
 // Cast converts its operand to the type of the expression.
 type Cast struct {
 	facts
+	source
 	Operand Expression
 	// Try tells that a value which cannot be converted gives null.
 	Try bool
@@ -69,6 +82,7 @@ type Cast struct {
 // Call calls a built-in function.
 type Call struct {
 	facts
+	source
 	Function  *function.Function
 	Arguments []Expression
 }
@@ -76,12 +90,14 @@ type Call struct {
 // Leak clears the sensitivity of its operand and is the identity otherwise.
 type Leak struct {
 	facts
+	source
 	Operand Expression
 }
 
 // Aggregate reads the result of a window accumulator.
 type Aggregate struct {
 	facts
+	source
 	Function revision.Aggregate
 	Argument Expression
 	// By is the second argument of ARG_MIN, ARG_MAX, CORR and COVAR_SAMP, and nil elsewhere. Percent is that of QUANTILE
@@ -93,6 +109,7 @@ type Aggregate struct {
 // Percentile reads a percentile of a window's linear histogram.
 type Percentile struct {
 	facts
+	source
 	Argument  Expression
 	Histogram Histogram
 }
@@ -111,6 +128,7 @@ type Histogram struct {
 // UDFCall calls a user-defined function.
 type UDFCall struct {
 	facts
+	source
 	Function  *UDF
 	Arguments []Expression
 }
@@ -118,6 +136,7 @@ type UDFCall struct {
 // Lookup reads a field of the record that a hash map has for a key.
 type Lookup struct {
 	facts
+	source
 	Map *HashMap
 	Key Expression
 	// Field is the column of the map's record.
@@ -127,12 +146,14 @@ type Lookup struct {
 // Array builds an ARRAY or VEC.
 type Array struct {
 	facts
+	source
 	Items []Expression
 }
 
 // Choose is a conditional; the first matching arm wins.
 type Choose struct {
 	facts
+	source
 	// Operand is the matched value of a simple CASE, nil for conditions.
 	Operand Expression
 	Arms    []Arm
