@@ -2,6 +2,7 @@ package planner
 
 import (
 	"slices"
+	"strings"
 
 	"nervix/controlplane/registry/contract"
 	"nervix/generated/revision"
@@ -16,19 +17,26 @@ func (t *tables) construction(m *contract.Construction, aggregates *accumulators
 			lowered.Operations = append(lowered.Operations, &revision.InheritColumn{Input: step.Input, Output: step.Output})
 			continue
 		}
+		_, name, _ := strings.Cut(step.Target, ".")
+		text := t.quote(name+" = ", step.Value, m.Output != nil && m.Output.Fields[step.Output].Sensitive)
+		if aggregates != nil {
+			aggregates.assignment = text
+		}
 		lowered.Operations = append(lowered.Operations, &revision.AssignColumn{
-			Output: step.Output, Value: p.block(step.Value), Fields: affected(step),
+			Output: step.Output, Value: p.block(step.Value), Fields: affected(step), Text: text,
 		})
 	}
-	lowered.Where = p.predicate(m.Where)
+	lowered.Where = p.predicate("WHERE ", m.Where)
 	for _, header := range m.Headers {
 		lowered.Headers = append(lowered.Headers, revision.HeaderWrite{
 			Name: p.block(header.Name), Value: p.block(header.Value), Fields: paths(header.Name, header.Value),
+			Text: t.quote("the header ", header.Name, false) + t.quote(" = ", header.Value, true),
 		})
 	}
 	for _, written := range m.Attributes {
 		lowered.Attributes = append(lowered.Attributes, revision.AttributeWrite{
 			Attribute: written.Kind, Position: uint32(written.Position), Value: p.block(written.Value), Fields: paths(written.Value),
+			Text: t.quote("the "+strings.ToLower(written.Kind.String())+" ", written.Value, true),
 		})
 	}
 	lowered.Registers = p.registers

@@ -14,8 +14,8 @@ import (
 func (t *tables) join(m *contract.Join) (*revision.Processor, *revision.StateMeaning) {
 	right := m.Right.Inputs[0].Relay.Model.Schema
 	operation := &revision.Join{
-		Right: uint32(len(m.Left.Inputs)), RightSchema: t.schema(right), LeftKey: t.values(m.LeftKey), RightKey: t.values(m.RightKey),
-		Where: t.filter(m.Where), Delete: t.filter(m.Delete), KeepsMissing: m.Model.Missing == nil, MissingRelay: t.timeout(&m.Left),
+		Right: uint32(len(m.Left.Inputs)), RightSchema: t.schema(right), LeftKey: t.keys("ON ", m.LeftKey, false), RightKey: t.keys("ON ", m.RightKey, false),
+		Where: t.filter("ON ", m.Where), Delete: t.filter("DELETE WHEN ", m.Delete), KeepsMissing: m.Model.Missing == nil, MissingRelay: t.timeout(&m.Left),
 	}
 	operation.Match = model.VisitJoinMatch[revision.JoinMatch](m.Model.Match, matchLowering{operation})
 	lowered := &revision.Processor{
@@ -64,7 +64,7 @@ func orZero(span *model.Duration) int64 {
 // lookupJoin plans a processor that saves nothing.
 func (t *tables) lookupJoin(m *contract.LookupJoin) *revision.Processor {
 	operation := &revision.Lookup{
-		Target: model.VisitLookupTarget[revision.LookupTarget](m.Model.Target, targetLowering{t, m.MediaType}), Key: t.values(m.Key), KeyTypes: types(m.Key),
+		Target: model.VisitLookupTarget[revision.LookupTarget](m.Model.Target, targetLowering{t, m.MediaType}), Key: t.keys("the key ", m.Key, true), KeyTypes: types(m.Key),
 		Codec: t.codec(m.Model.Codec), Cache: orZero(m.Model.Cache), KeepsMissing: m.Model.Missing == nil, MissingRelay: t.timeout(&m.Left),
 	}
 	lowered := &revision.Processor{

@@ -99,7 +99,7 @@ func (t *tables) inputs(inputs []contract.Input, collected *model.Collect) []rev
 	var lowered []revision.Input
 	for _, input := range inputs {
 		lowered = append(lowered, revision.Input{
-			Relay: t.relay(input.Relay.Model.Name), Where: t.filter(input.Where), Collect: collect(collected),
+			Relay: t.relay(input.Relay.Model.Name), Where: t.filter("WHERE ", input.Where), Collect: collect(collected),
 		})
 	}
 	return lowered
@@ -126,7 +126,7 @@ func (t *tables) states(dependencies []contract.State) []revision.StateDependenc
 func (t *tables) ingestor(m *contract.Ingestor) *revision.Ingestor {
 	lowered := &revision.Ingestor{
 		Quiesce: quiesceMode(m.Model.Quiesce), Codec: t.incoming(m), TimestampColumn: m.Timestamp,
-		Filter: t.filter(m.Filter), GeneralError: errorAction(m.Model.GeneralError),
+		Filter: t.filter("FILTER WHERE ", m.Filter), GeneralError: errorAction(m.Model.GeneralError),
 	}
 	if at, is := m.Model.Timestamp.(*model.TimestampAt); is {
 		lowered.TimestampMetadata = at.Metadata

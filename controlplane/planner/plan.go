@@ -236,6 +236,7 @@ func (p *plan) unplaced(key model.Key) error {
 // own yields an identity that changes exactly when the plan or a definition that it uses changes.
 func (p *plan) node(key model.Key) (revision.Node, error) {
 	own := newTables(p.graph)
+	own.identifying = true
 	alone := &revision.ExecutionRevision{Nodes: []revision.Node{own.node(key, p.contracts[key])}}
 	if key.Kind != model.KindRelay {
 		own.forgetRelays()

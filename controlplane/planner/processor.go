@@ -17,7 +17,7 @@ import (
 // routes are lowered.
 func (t *tables) processor(m *contract.Processor) (*revision.Processor, *revision.StateMeaning) {
 	lowered := &revision.Processor{
-		Detached: m.Detached, Inputs: t.inputs(m.Inputs, m.Collect), Schema: t.schema(m.Inputs[0].Relay.Model.Schema), Filter: t.filter(m.Filter),
+		Detached: m.Detached, Inputs: t.inputs(m.Inputs, m.Collect), Schema: t.schema(m.Inputs[0].Relay.Model.Schema), Filter: t.filter("FILTER WHERE ", m.Filter),
 		States: t.states(m.States),
 	}
 	aggregates := newAccumulators()
@@ -45,7 +45,7 @@ type operationLowering struct {
 }
 
 func (l *operationLowering) VisitJunction(m *contract.Junction) {
-	l.lowered.Operation = &revision.Junction{Unnest: m.Unnest}
+	l.lowered.Operation = &revision.Junction{Unnest: m.Unnest, Selection: l.ranking(m.Selection)}
 }
 
 func (l *operationLowering) VisitReingest(*contract.Reingest) {
@@ -53,7 +53,7 @@ func (l *operationLowering) VisitReingest(*contract.Reingest) {
 }
 
 func (l *operationLowering) VisitDeduplicator(m *contract.Deduplicator) {
-	l.lowered.Operation = &revision.Deduplicator{Keys: l.values(m.Keys), KeyTypes: types(m.Keys), MaxTime: m.MaxTime}
+	l.lowered.Operation = &revision.Deduplicator{Keys: l.keys("DEDUPLICATE ON ", m.Keys, false), KeyTypes: types(m.Keys), MaxTime: m.MaxTime}
 	l.saved = []string{"DEDUPLICATOR"}
 	for _, key := range m.Keys {
 		l.saved = append(l.saved, typing.TypeText(key.Facts().Type)+" "+structure(key))
@@ -61,7 +61,7 @@ func (l *operationLowering) VisitDeduplicator(m *contract.Deduplicator) {
 }
 
 func (l *operationLowering) VisitReorderer(m *contract.Reorderer) {
-	l.lowered.Operation = &revision.Reorderer{By: l.values(m.By), ByTypes: types(m.By), MaxTime: m.MaxTime}
+	l.lowered.Operation = &revision.Reorderer{By: l.keys("BY ", m.By, false), ByTypes: types(m.By), MaxTime: m.MaxTime}
 	l.saved = []string{"REORDERER"}
 }
 
@@ -95,7 +95,7 @@ func (l *operationLowering) VisitWindow(m *contract.Window) {
 func (l *operationLowering) VisitInference(inference *contract.Inference) {
 	m := inference.Model
 	lowered := &revision.Inference{
-		Content: revision.ResourceVersion{Resource: m.Resource.Resource, Version: m.Resource.Version}, Path: m.File, Values: l.values(inference.Values),
+		Content: revision.ResourceVersion{Resource: m.Resource.Resource, Version: m.Resource.Version}, Path: m.File, Values: l.keys("INPUTS ", inference.Values, false),
 	}
 	for i := range m.Tensors {
 		lowered.Inputs = append(lowered.Inputs, Tensor(&m.Tensors[i].Tensor))
@@ -140,7 +140,7 @@ func addResets(node *revision.Node, resets []record.Reset) {
 // correlator plans a pairing as a processor whose inputs are those of both sides.
 func (t *tables) correlator(m *contract.Correlator) *revision.Processor {
 	operation := &revision.Correlator{
-		Right: uint32(len(m.Left.Inputs)), RightSchema: t.schema(m.Right.Inputs[0].Relay.Model.Schema), Where: *t.filter(m.Where),
+		Right: uint32(len(m.Left.Inputs)), RightSchema: t.schema(m.Right.Inputs[0].Relay.Model.Schema), Where: *t.filter("CORRELATE WHERE ", m.Where),
 		MaxTime: m.MaxTime, LeftTimeout: t.timeout(&m.Left), RightTimeout: t.timeout(&m.Right),
 	}
 	if m.Match == model.MatchOrderLatest {

@@ -29,20 +29,20 @@ func (p *program) block(e typing.Expression) revision.Block {
 }
 
 // predicate lowers a condition.
-func (p *program) predicate(e typing.Expression) *revision.Predicate {
+func (p *program) predicate(clause string, e typing.Expression) *revision.Predicate {
 	if e == nil {
 		return nil
 	}
-	return &revision.Predicate{Block: p.block(e), Fields: paths(e)}
+	return &revision.Predicate{Block: p.block(e), Fields: paths(e), Text: p.tables.quote(clause, e, false)}
 }
 
 // filter lowers a condition with registers of its own; nil stays nil.
-func (t *tables) filter(e typing.Expression) *revision.Filter {
+func (t *tables) filter(clause string, e typing.Expression) *revision.Filter {
 	if e == nil {
 		return nil
 	}
 	p := &program{tables: t}
-	predicate := p.predicate(e)
+	predicate := p.predicate(clause, e)
 	return &revision.Filter{Registers: p.registers, Predicate: *predicate}
 }
 
@@ -54,6 +54,17 @@ func (t *tables) values(tuple []typing.Expression) revision.Values {
 		lowered.Blocks[i] = p.block(e)
 	}
 	lowered.Registers = p.registers
+	return lowered
+}
+
+// keys is values for the expressions of a clause, whose errors quote them.
+func (t *tables) keys(clause string, tuple []typing.Expression, confidential bool) revision.Values {
+	lowered := t.values(tuple)
+	for _, e := range tuple {
+		if !t.identifying {
+			lowered.Texts = append(lowered.Texts, t.quote(clause, e, confidential))
+		}
+	}
 	return lowered
 }
 

@@ -131,7 +131,9 @@ func (t *tables) nameAsReleased(node *revision.Node) {
 	var definition []byte
 	switch operation := node.Plan.(*revision.Processor).Operation.(type) {
 	case *revision.Deduplicator:
-		if digest, err := operation.Keys.Digest(); err == nil {
+		keys := operation.Keys
+		keys.Texts = nil
+		if digest, err := keys.Digest(); err == nil {
 			definition = digest[:]
 		}
 	case *revision.WindowProcessor:

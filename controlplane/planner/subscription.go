@@ -29,7 +29,7 @@ func Subscription(graph *registry.Graph, relay string, where model.Expression) (
 	if len(missing) > 0 {
 		return nil, errors.Join(missing...)
 	}
-	return newTables(graph).filter(typed), nil
+	return newTables(graph).filter("WHERE ", typed), nil
 }
 
 // RelaySchema returns the schema of a relay as a revision of the graph holds it; nil when there is no such relay.

@@ -17,6 +17,8 @@ type tables struct {
 	graph   *registry.Graph
 	indexes map[model.Key]uint32
 	scripts map[string]*revision.Script
+	// identifying leaves out the texts for errors, which no identity of a plan or a state may depend on.
+	identifying bool
 
 	schemas   []revision.Schema
 	branches  []revision.Branch

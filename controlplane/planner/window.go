@@ -26,6 +26,9 @@ type accumulators struct {
 	required []uint32
 	// meaning lists what was collected, in the order of the columns that saved state has.
 	meaning []string
+	// assignment quotes the one that is being lowered, and texts has the first that read each argument.
+	assignment string
+	texts      []string
 }
 
 func newAccumulators() *accumulators {
@@ -48,7 +51,7 @@ func (a *accumulators) column(e, argument typing.Expression, made revision.Accum
 		return column
 	}
 	column := uint32(len(a.list))
-	made.Type = *kindOf(e).Clone()
+	made.Type, made.Text = *kindOf(e).Clone(), a.assignment
 	if !slices.Contains(withoutArgument, made.Aggregate) {
 		made.Argument = a.argument(argument, fresh)
 	}
@@ -70,7 +73,7 @@ func (a *accumulators) argument(e typing.Expression, fresh bool) uint32 {
 		return index
 	}
 	index := uint32(len(a.arguments))
-	a.arguments = append(a.arguments, e)
+	a.arguments, a.texts = append(a.arguments, e), append(a.texts, a.assignment)
 	a.meaning = append(a.meaning, fmt.Sprintf("argument %d %s %s", index, typing.TypeText(e.Facts().Type), key))
 	a.indexes[key] = index
 	return index
@@ -79,6 +82,7 @@ func (a *accumulators) argument(e typing.Expression, fresh bool) uint32 {
 // window returns the operation after all routes were lowered.
 func (a *accumulators) window(t *tables, m *contract.Window) *revision.WindowProcessor {
 	lowered := &revision.WindowProcessor{Width: bound(m.Width), Step: bound(m.Step), Alignment: alignment(m), Calendar: calendar(m.Calendar), UntilEnd: m.UntilEnd}
+	a.assignment = ""
 	for _, group := range m.Groups {
 		lowered.Groups = append(lowered.Groups, a.aggregate(group))
 	}
@@ -89,12 +93,15 @@ func (a *accumulators) window(t *tables, m *contract.Window) *revision.WindowPro
 		lowered.Emit = &revision.Emit{Interval: m.Emit.Each.Nanoseconds, TTL: orZero(m.Emit.TTL), Required: a.required}
 	}
 	if m.Latest != nil {
-		lowered.Latest = &revision.LatestBy{Delete: t.filter(m.Latest.Delete)}
+		lowered.Latest = &revision.LatestBy{Delete: t.filter("DELETE WHEN ", m.Latest.Delete)}
 		for _, column := range m.Latest.Key {
 			lowered.Latest.Key = append(lowered.Latest.Key, column.Index)
 		}
 	}
 	lowered.Arguments, lowered.Accumulators = t.values(a.arguments), a.list
+	if !t.identifying {
+		lowered.Arguments.Texts = a.texts
+	}
 	for _, argument := range a.arguments {
 		lowered.ArgumentTypes = append(lowered.ArgumentTypes, *kindOf(argument).Clone())
 	}
@@ -132,7 +139,7 @@ func (t *tables) ranking(m *contract.Ranking) *revision.Ranking {
 	if m == nil {
 		return nil
 	}
-	lowered := &revision.Ranking{Keys: t.values(m.Keys), Limit: m.Model.Limit, Column: m.Column}
+	lowered := &revision.Ranking{Keys: t.keys("ORDER BY ", m.Keys, false), Limit: m.Model.Limit, Column: m.Column}
 	for i, key := range m.Model.Keys {
 		if key.Descending {
 			lowered.Descending = append(lowered.Descending, uint32(i))
@@ -141,7 +148,7 @@ func (t *tables) ranking(m *contract.Ranking) *revision.Ranking {
 	return lowered
 }
 
-// Endless lists the windows of a graph that wait for the end of their input, one failure.EndlessInput for each.
+// Endless lists the steps of a graph that wait for the end of their input, one failure.EndlessInput for each.
 func Endless(graph *registry.Graph) (list []error) {
 	for _, m := range graph.Models() {
 		if window, is := m.(*model.WindowProcessor); is && window.All && window.Emit == nil {
@@ -149,6 +156,8 @@ func Endless(graph *registry.Graph) (list []error) {
 			list = append(list, &failure.EndlessInput{Node: violation.Owner(m.ModelKey()), Clause: "WIDTH ALL", Advice: advice})
 		} else if is && window.Alignment != nil && window.Alignment.LatenessAll {
 			list = append(list, &failure.EndlessInput{Node: violation.Owner(m.ModelKey()), Clause: "LATENESS ALL", Advice: "write a duration in place of ALL"})
+		} else if junction, is := m.(*model.Junction); is && (len(junction.Order) > 0 || junction.Limit > 0) {
+			list = append(list, &failure.EndlessInput{Node: violation.Owner(m.ModelKey()), Clause: "ORDER BY or LIMIT", Advice: "rank the groups of a window instead"})
 		}
 	}
 	return list

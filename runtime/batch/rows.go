@@ -55,7 +55,7 @@ func (b *Batch) Range(from, to int) *Batch {
 	}
 	part := &Batch{
 		Schema: b.Schema, Columns: make([]arrow.Array, len(b.Columns)), Rows: to - from, Keys: Keys{Table: b.Keys.Table},
-		Low: b.Low[from:to:to], High: b.High[from:to:to], Acks: b.Acks.Range(from, to),
+		Low: b.Low[from:to:to], High: b.High[from:to:to], Acks: b.Acks.Range(from, to), Origins: b.Origins.From(from),
 	}
 	for i, column := range b.Columns {
 		part.Columns[i] = columnar.Slice(column, from, to)
@@ -94,7 +94,7 @@ func (b *Batch) Divide(chosen func(*branch.Key) bool) (out, stay []int32) {
 func (b *Batch) view(selected []int32) *Batch {
 	taken := &Batch{
 		Schema: b.Schema, Columns: columnar.TakeAll(b.Columns, selected), Rows: len(selected),
-		Keys: b.Keys.Take(selected), Marks: TakeMarks(b.Marks, selected),
+		Keys: b.Keys.Take(selected), Marks: TakeMarks(b.Marks, selected), Origins: b.Origins.Take(selected),
 	}
 	taken.Low, taken.High = TakeTimes(b.Low, b.High, selected)
 	return taken
@@ -163,7 +163,7 @@ func Concat(parts []*Batch) (*Batch, error) {
 		joined.Low = append(joined.Low, part.Low...)
 		joined.High = append(joined.High, part.High...)
 	}
-	joined.Marks = concatMarks(parts, joined.Rows)
+	joined.Marks, joined.Origins = concatMarks(parts, joined.Rows), concatOrigins(parts, joined.Rows)
 	joined.Acks = ack.Concat(sets, counts)
 	joined.Keys = concatKeys(parts, joined.Rows)
 	return joined, nil

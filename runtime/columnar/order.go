@@ -33,6 +33,23 @@ func (o *RowOrder) Sort(columns []arrow.Array, rows []int32) {
 	slices.SortStableFunc(rows, func(a, b int32) int { return bytes.Compare(o.key(a), o.key(b)) })
 }
 
+// Key returns the bytes by which a row of the columns is ordered.
+func (o *RowOrder) Key(columns []arrow.Array, row int32) []byte {
+	o.encode(TakeAll(columns, []int32{row}))
+	return slices.Clone(o.key(0))
+}
+
+// Before lists the rows of the columns that come before a Key.
+func (o *RowOrder) Before(columns []arrow.Array, key []byte) (rows []int32) {
+	o.encode(columns)
+	for row := range int32(columns[0].Len()) {
+		if bytes.Compare(o.key(row), key) < 0 {
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
 func (o *RowOrder) key(row int32) []byte { return o.text[o.ends[row]:o.ends[row+1]] }
 
 // encode writes every tuple as bytes whose order is that of the tuples.

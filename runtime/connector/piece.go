@@ -5,6 +5,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/batch"
 )
 
 // Framing tells how a codec lets a body be cut into records. Each value allows the cuts of those before it.
@@ -29,6 +30,8 @@ type Piece struct {
 	LinesBefore int
 	// Starts tells where each of Payloads.Records begins; nil for a body that is one record.
 	Starts []Start
+	// Rows has the line of each row of a Payloads.Record that no payloads stand beside, from 1.
+	Rows batch.Origins
 	// Gone, if set, is closed when nobody can learn of Refused any more. A sender may give up the wait for room before that.
 	Gone <-chan struct{}
 

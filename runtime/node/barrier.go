@@ -9,6 +9,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
+	"nervix/runtime/watermark"
 )
 
 // barrier carries the watermark from the sources to one window processor or join, behind the rows that were read before it.
@@ -129,6 +130,13 @@ func (b *barrier) collected(t *Task) {
 func (b *barrier) retained(t *Task) {
 	if t.identity.Kind == revision.NodeKindWindowProcessor && t.identity.Name == b.Window && len(b.hops) > 1 {
 		return // a cycle through other cluster nodes has led back to the window
+	}
+	if t.env.Replayed && t.sortsAll() {
+		if b.Aligned {
+			b.Held = watermark.None
+		} else if b.Side != nil {
+			b.Side.Behind = true
+		}
 	}
 	began := time.Now()
 	if b.Aligned && t.states != nil && !t.overtaken && !t.redates() {

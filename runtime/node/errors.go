@@ -34,20 +34,54 @@ type FailedRow struct {
 	Operation string
 	Index     int32 // -1 for none
 	Fields    []string
+	// Text quotes the expression that has failed, if one has.
+	Text string
 	Cause     error
 	Share     ack.Share
 	// Final tells that the row would fail on every delivery, whatever the class of its cause.
 	Final bool
 }
 
-// detail is the text of the failure: where in the node it happened, its code and its cause.
-func (f *FailedRow) detail() string { return detail(f.Operation, f.Cause) }
-
-func detail(operation string, cause error) string {
-	if typed, is := errors.AsType[failure.Failure](cause); is {
-		return operation + " error " + string(typed.Code()) + ": " + typed.Error()
+func failedRow(e *program.RowError, share ack.Share) FailedRow {
+	failed := FailedRow{
+		Row: e.Row, Code: e.Code(), Operation: e.Operation.String(), Index: e.Index, Fields: e.Fields, Text: e.Text, Cause: e.Failure, Share: share,
 	}
-	return operation + " error: " + cause.Error()
+	if code := e.Failure.Code(); code == failure.CodeLateRow {
+		failed.Code = string(code)
+	}
+	return failed
+}
+
+// detail is the text of the failure: where in the node it happened, its code, its cause and its expression.
+func (f *FailedRow) detail() string {
+	code := ""
+	if typed, is := errors.AsType[failure.Failure](f.Cause); is {
+		code = " " + string(typed.Code())
+	}
+	return f.Operation + " error" + code + ": " + f.reason()
+}
+
+// brief is detail for those who show the code apart.
+func (f *FailedRow) brief() string {
+	if f.Text == "" {
+		return f.Operation + " error: " + f.reason()
+	}
+	return f.reason()
+}
+
+func (f *FailedRow) reason() string {
+	if f.Text == "" {
+		return textOf(f.Cause)
+	}
+	return textOf(f.Cause) + ", in " + f.Text
+}
+
+// event reports the failure of a row with some origin. sequel tells what has become of its error record.
+func (f *FailedRow) event(origin int64, reference, sequel string) report.Event {
+	return report.Event{
+		Kind: report.MessageError, Code: report.CodeOf(f.Cause), Cause: f.Cause, Reference: reference,
+		Message: f.detail() + sequel, Brief: f.brief() + sequel, Rows: 1, Origin: origin,
+	}
 }
 
 // ErrorRoute applies a route's ON MESSAGE ERROR policy.
@@ -106,14 +140,7 @@ func (e *ErrorRoute) Handle(ctx context.Context, r *operator.Rows, result *progr
 func failedRows(r *operator.Rows, result *program.Result) []FailedRow {
 	failed := make([]FailedRow, len(result.Errors))
 	for i := range result.Errors {
-		rowError := &result.Errors[i]
-		failed[i] = FailedRow{
-			Row: rowError.Row, Code: rowError.Code(), Operation: rowError.Operation.String(), Index: rowError.Index,
-			Fields: rowError.Fields, Cause: rowError.Failure, Share: r.Acks.Remove(int(rowError.Row)),
-		}
-		if code := rowError.Failure.Code(); code == failure.CodeLateRow {
-			failed[i].Code = string(code)
-		}
+		failed[i] = failedRow(&result.Errors[i], r.Acks.Remove(int(result.Errors[i].Row)))
 	}
 	return failed
 }
@@ -139,7 +166,7 @@ func (e *ErrorRoute) Apply(ctx context.Context, r *operator.Rows, failed []Faile
 		}
 	case revision.ErrorActionLog:
 		for i := range failed {
-			e.log(&failed[i], reference(), failed[i].detail())
+			e.log(failed[i].event(r.Origins.At(int(failed[i].Row)), reference(), ""))
 			failed[i].Share.Resolve(failed[i].outcome())
 		}
 	case revision.ErrorActionSend:
@@ -148,10 +175,9 @@ func (e *ErrorRoute) Apply(ctx context.Context, r *operator.Rows, failed []Faile
 }
 
 // log reports a failed row.
-func (e *ErrorRoute) log(f *FailedRow, reference, text string) {
-	e.task.host.report(report.Warning, report.Event{
-		Kind: report.MessageError, Relay: e.target, Code: report.CodeOf(f.Cause), Cause: f.Cause, Reference: reference, Message: text, Rows: 1,
-	})
+func (e *ErrorRoute) log(event report.Event) {
+	event.Relay = e.target
+	e.task.host.report(report.Warning, event)
 }
 
 // outcome is the acknowledgement of a row whose failure was reported.
@@ -176,7 +202,7 @@ func unlessFinal(cause error) error {
 func (e *ErrorRoute) route(ctx context.Context, r *operator.Rows, failed []FailedRow, partial []arrow.Array) {
 	if lacking := lacksInput(r); lacking != "" && e.readsInput() {
 		for i := range failed {
-			e.log(&failed[i], reference(), failed[i].detail()+"; its error record reads input, which "+lacking+" does not have")
+			e.log(failed[i].event(0, reference(), "; its error record reads input, which "+lacking+" does not have"))
 			e.task.host.countUnbuilt(failed[i].Share, failed[i].outcome())
 			failed[i].Share.Resolve(failed[i].outcome())
 		}
@@ -193,7 +219,7 @@ func (e *ErrorRoute) route(ctx context.Context, r *operator.Rows, failed []Faile
 		records.Low = slices.Repeat([]int64{r.Frame.Now}, len(failed))
 		records.High = records.Low
 	}
-	records.Marks = batch.TakeMarks(r.Marks, selected)
+	records.Marks, records.Origins = batch.TakeMarks(r.Marks, selected), r.Origins.Take(selected)
 	for i, mark := range records.Marks {
 		if mark != watermark.Undated {
 			records.Marks[i] = watermark.None // what has made a row late does not make its error record so
@@ -226,9 +252,8 @@ func (e *ErrorRoute) build(ctx context.Context, records *operator.Rows, failed [
 	}
 	for i := range result.Errors {
 		broken := &result.Errors[i]
-		records.Acks.Remove(int(broken.Row))
-		f := &failed[broken.Row]
-		e.log(f, references[broken.Row], f.detail()+"; its error record: "+detail(broken.Operation.String(), broken.Failure))
+		f, second := &failed[broken.Row], failedRow(broken, records.Acks.Remove(int(broken.Row)))
+		e.log(f.event(records.Origins.At(int(broken.Row)), references[broken.Row], "; its error record: "+second.detail()))
 		outcome := cmp.Or(f.outcome(), unlessFinal(broken.Failure))
 		e.task.host.countUnbuilt(f.Share, outcome)
 		f.Share.Resolve(outcome)
@@ -292,13 +317,13 @@ func errorColumns(node string, at int64, failed []FailedRow, references []string
 
 // LogRow handles a row error that is not bound to a route, such as one of a source predicate: it
 // is reported and settled.
-func (h *Host) LogRow(failed *program.RowError, share ack.Share) {
+func (h *Host) LogRow(failed *program.RowError, share ack.Share) { h.logRow(failed, share, 0) }
+
+func (h *Host) logRow(failed *program.RowError, share ack.Share, origin int64) {
 	h.messageErrors.Add(1)
 	h.unrouted.of(failed.Operation.String()).Inc()
-	h.report(report.Warning, report.Event{
-		Kind: report.MessageError, Code: report.CodeOf(failed.Failure), Cause: failed.Failure, Reference: reference(),
-		Message: detail(failed.Operation.String(), failed.Failure), Rows: 1,
-	})
+	row := failedRow(failed, share)
+	h.report(report.Warning, row.event(origin, reference(), ""))
 	share.Resolve(unlessFinal(failed.Failure))
 }
 

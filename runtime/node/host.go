@@ -9,6 +9,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/budget"
@@ -105,7 +106,7 @@ func (h *Host) Where(input int, r *operator.Rows) bool { return h.restrict(h.inp
 // Begin makes the rows of a batch, which the task processes until End.
 func (h *Host) Begin(b *batch.Batch, state []arrow.Array) *operator.Rows {
 	r := &h.rows
-	r.Low, r.High, r.Marks, r.Keys, r.Acks = b.Low, b.High, b.Marks, b.Keys, b.Acks
+	r.Low, r.High, r.Marks, r.Origins, r.Keys, r.Acks = b.Low, b.High, b.Marks, b.Origins, b.Keys, b.Acks
 	r.Frame.Rows, r.Frame.Now, r.Frame.Input, r.Frame.State = b.Rows, h.env.Clock.Now(), b.Columns, state
 	return r
 }
@@ -144,7 +145,7 @@ func (h *Host) restrict(filter *program.Filter, r *operator.Rows) bool {
 		h.FailAll(r, err)
 		return false
 	}
-	r.Restrict(&result, h.LogRow)
+	r.Restrict(&result, func(failed *program.RowError, share ack.Share) { h.logRow(failed, share, r.Origins.At(int(failed.Row))) })
 	return r.Count() > 0
 }
 

@@ -123,7 +123,7 @@ func (n *inferencer) release(ctx context.Context, parts []*batch.Batch) {
 		n.task.host.Internal(err, 0) // the rows have been failed
 		return
 	}
-	r := &operator.Rows{Low: b.Low, High: b.High, Marks: b.Marks, Keys: b.Keys, Acks: b.Acks}
+	r := &operator.Rows{Low: b.Low, High: b.High, Marks: b.Marks, Origins: b.Origins, Keys: b.Keys, Acks: b.Acks}
 	r.Frame.Rows, r.Frame.Now = b.Rows, n.task.env.Clock.Now()
 	tensors := len(n.plan.Inputs)
 	// The tensors stand in the place of the results, so that they are split with the rows.

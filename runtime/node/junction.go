@@ -17,6 +17,9 @@ func (b *processorBuilder) VisitJunction(plan *revision.Junction) operator.Trans
 	if len(plan.Unnest) > 0 {
 		return b.unnester(plan.Unnest)
 	}
+	if plan.Selection != nil {
+		return b.selector(plan.Selection)
+	}
 	b.routes(b.inputSide(), b.env.Clock)
 	return &junction{task: b.task}
 }

@@ -89,7 +89,7 @@ func (o *output) run(ctx context.Context, r *operator.Rows) {
 
 // beside returns the output of the selected rows together with what it was made from.
 func beside(r *operator.Rows, chunk *batch.Batch, selected []int32) *operator.Rows {
-	both := &operator.Rows{Low: chunk.Low, High: chunk.High, Marks: chunk.Marks, Keys: chunk.Keys, Acks: chunk.Acks}
+	both := &operator.Rows{Low: chunk.Low, High: chunk.High, Marks: chunk.Marks, Origins: chunk.Origins, Keys: chunk.Keys, Acks: chunk.Acks}
 	both.Frame.Rows, both.Frame.Now = chunk.Rows, r.Frame.Now
 	both.Frame.Input = columnar.TakeAll(r.Frame.Input, selected)
 	both.Frame.State = operator.Spread(r.Frame.State, r.Frame.Rows, selected)

@@ -26,14 +26,19 @@ func (b *processorBuilder) ranking(route *revision.Route) *ranking {
 		return nil
 	}
 	finished := program.Schemas{Output: b.env.Schema(b.env.Revision.Relays[route.Relay].Schema)}
-	descending := make([]bool, 1+len(route.Ranking.Keys.Blocks)) // the window comes first
-	for _, key := range route.Ranking.Descending {
-		descending[1+key] = true
-	}
 	return &ranking{
 		plan: route.Ranking, keys: b.Values(&route.Ranking.Keys, finished, program.OperationWindow),
-		order: columnar.RowOrder{NullsLast: true, Descending: descending},
+		order: orderOfRanking(route.Ranking, 1), // the window comes first
 	}
+}
+
+// orderOfRanking returns the order of tuples that have some ascending columns in front of the keys.
+func orderOfRanking(plan *revision.Ranking, leading int) columnar.RowOrder {
+	descending := make([]bool, leading+len(plan.Keys.Blocks))
+	for _, key := range plan.Descending {
+		descending[leading+int(key)] = true
+	}
+	return columnar.RowOrder{NullsLast: true, Descending: descending}
 }
 
 // rank is run for a route with a ranking. The rows are whole windows. Their order holds the number of the window, and

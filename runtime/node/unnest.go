@@ -149,7 +149,7 @@ func (u *unnester) publish(ctx context.Context, r *operator.Rows, repeated *prog
 
 // repeat returns copies of rows, without their shares and lists.
 func (u *unnester) repeat(r *operator.Rows, repeated *program.Frame, parents []int32) *operator.Rows {
-	made := &operator.Rows{Frame: repeated.Take(parents), Marks: batch.TakeMarks(r.Marks, parents), Keys: r.Keys.Take(parents)}
+	made := &operator.Rows{Frame: repeated.Take(parents), Marks: batch.TakeMarks(r.Marks, parents), Origins: r.Origins.Take(parents), Keys: r.Keys.Take(parents)}
 	made.Low, made.High = batch.TakeTimes(r.Low, r.High, parents)
 	for _, column := range u.unread {
 		made.Frame.Input[column] = columnar.Nulls(arrow.FixedWidthTypes.Boolean, len(parents))

@@ -83,7 +83,7 @@ func (w *windowProcessor) fail(ctx context.Context, r *operator.Rows, list []win
 	}
 	failed := make([]FailedRow, len(list))
 	for i, f := range list {
-		failed[i] = FailedRow{Row: f.Row, Code: "evaluation", Operation: program.OperationWindow.String(), Index: f.Argument, Fields: w.plan.Arguments.Fields, Cause: f.Cause}
+		failed[i] = FailedRow{Row: f.Row, Code: "evaluation", Operation: program.OperationWindow.String(), Index: f.Argument, Fields: w.plan.Arguments.Fields, Text: f.Text, Cause: f.Cause}
 		if f.Cause == window.ErrLate {
 			failed[i].Code, failed[i].Fields = string(failure.CodeLateRow), nil
 		}

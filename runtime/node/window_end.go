@@ -8,14 +8,14 @@ import (
 )
 
 // awaitsEnd reports whether the task has windows that only the end of a replay's input closes, and has not closed them.
-// A join awaits it too, to release the left rows that it still stores.
+// A join awaits it too, to release the left rows that it still stores, and so does a junction that sorts.
 func (t *Task) awaitsEnd() bool {
 	join, joins := t.sides.(*sides)
 	if joins {
 		return !join.ended
 	}
 	w, is := transformOf[*windowProcessor](t)
-	return is && w.plan.UntilEnd && !w.concluded
+	return is && w.plan.UntilEnd && !w.concluded || t.sortsAll()
 }
 
 // NextToConclude returns a task of a replay whose windows wait for the end of the input, and to which no other one has
@@ -55,6 +55,10 @@ func (t *Task) Conclude(ctx context.Context) (more bool) {
 		join.ended = true
 		t.wakeUp()
 		return false
+	}
+	if s, selects := transformOf[*selector](t); selects {
+		t.wakeUp()
+		return s.conclude(ctx)
 	}
 	w, _ := transformOf[*windowProcessor](t)
 	t.changeState(ctx, func() {

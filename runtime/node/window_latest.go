@@ -85,7 +85,7 @@ func (w *windowProcessor) screen(frame program.Frame) (deleted []bool, failed []
 		return nil, nil, err
 	}
 	for _, f := range w.windows.Unfit(&result) {
-		failed = append(failed, program.RowError{Row: f.Row, Index: f.Argument, Operation: program.OperationWindow, Failure: f.Cause, Fields: w.plan.Arguments.Fields})
+		failed = append(failed, program.RowError{Row: f.Row, Index: f.Argument, Operation: program.OperationWindow, Failure: f.Cause, Fields: w.plan.Arguments.Fields, Text: f.Text})
 	}
 	return deleted, append(failed, result.Errors...), nil
 }

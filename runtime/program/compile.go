@@ -37,6 +37,7 @@ type site struct {
 	operation Operation
 	index     int32
 	fields    []string
+	text      string
 }
 
 // compiler checks a program against its schemas and makes its steps.
@@ -85,8 +86,8 @@ func invalid(name string, err error) error {
 	return (&failure.BuildStep{Step: "program", Subject: name}).WithCause(cause)
 }
 
-func (c *compiler) site(operation Operation, index int, fields []string) int32 {
-	c.program.sites = append(c.program.sites, site{operation, int32(index), fields})
+func (c *compiler) site(operation Operation, index int, fields []string, text string) int32 {
+	c.program.sites = append(c.program.sites, site{operation, int32(index), fields, text})
 	return int32(len(c.program.sites) - 1)
 }
 

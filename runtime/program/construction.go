@@ -117,7 +117,7 @@ func (p *Construction) compile(c *compiler, source *revision.Construction) error
 			p.blank += columnar.NullBytes(&field.Type)
 		}
 	}
-	p.finalize = c.site(OperationFinalize, -1, nil)
+	p.finalize = c.site(OperationFinalize, -1, nil, "")
 	if source.Where != nil {
 		where, err := c.predicate(source.Where, OperationRouteWhere)
 		if err != nil {
@@ -169,7 +169,7 @@ func (o *operationCompiler) VisitAssignColumn(s *revision.AssignColumn) error {
 		return err
 	}
 	value, _, err := o.compiler.block(&s.Value, want)
-	site := o.compiler.site(o.construction.target.Operation, o.index, s.Fields)
+	site := o.compiler.site(o.construction.target.Operation, o.index, s.Fields, s.Text)
 	o.compiled = operation{output: s.Output, value: &value, site: site}
 	return err
 }

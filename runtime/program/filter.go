@@ -43,7 +43,7 @@ func (c *compiler) predicate(source *revision.Predicate, operation Operation) (p
 	if err != nil {
 		return predicate{}, fmt.Errorf("WHERE: %w", err)
 	}
-	return predicate{condition, c.site(operation, -1, source.Fields)}, nil
+	return predicate{condition, c.site(operation, -1, source.Fields, source.Text)}, nil
 }
 
 // Run selects the rows for which the predicate is true; a row in which it fails is an error. It never gives
@@ -147,7 +147,7 @@ func (m *Machine) settle(p *program, passed *vector, where *predicate) (selected
 
 func (p *program) rowError(f *fault) RowError {
 	at := &p.sites[f.site]
-	e := RowError{Row: f.row, Index: at.index, Operation: at.operation, Failure: f.failure, Fields: at.fields}
+	e := RowError{Row: f.row, Index: at.index, Operation: at.operation, Failure: f.failure, Fields: at.fields, Text: at.text}
 	if missing, ok := f.failure.(*failure.Finalization); ok {
 		e.Fields = missing.Names
 	}
@@ -197,7 +197,8 @@ type Values struct {
 	blocks  []block
 	types   []datatype.Type
 	shape   *columnar.Shape
-	site    int32
+	// sites has one for each block.
+	sites []int32
 }
 
 // CompileValues compiles a tuple of values that calls nothing of a library.
@@ -211,14 +212,18 @@ func (l Library) CompileValues(name string, source *revision.Values, schemas Sch
 	if err != nil {
 		return nil, invalid(name, err)
 	}
-	compiled := &Values{site: c.site(operation, -1, source.Fields)}
+	compiled := new(Values)
 	var types []arrow.DataType
 	for i := range source.Blocks {
 		value, found, err := c.block(&source.Blocks[i], nil)
 		if err != nil {
 			return nil, invalid(name, fmt.Errorf("value %d: %w", i, err))
 		}
-		compiled.blocks = append(compiled.blocks, value)
+		text := ""
+		if i < len(source.Texts) {
+			text = source.Texts[i]
+		}
+		compiled.blocks, compiled.sites = append(compiled.blocks, value), append(compiled.sites, c.site(operation, -1, source.Fields, text))
 		compiled.types = append(compiled.types, *found)
 		types = append(types, columnar.ArrowType(*found))
 	}
@@ -238,9 +243,10 @@ func (p *Values) Run(m *Machine, frame *Frame) (_ Result, err error) {
 	}
 	m.outputs = grow(m.outputs, len(p.blocks))
 	for i := range p.blocks {
+		mark := len(m.faults)
 		m.outputs[i] = m.runColumn(&p.blocks[i])
+		m.attribute(mark, p.sites[i])
 	}
-	m.attribute(0, p.site)
 	if m.defect != nil {
 		return Result{}, m.defect
 	}

@@ -112,6 +112,8 @@ type RowError struct {
 	Failure failure.Failure
 	// Fields are the affected paths, the assignment target first. They are shared.
 	Fields []string
+	// Text quotes the assignment or clause; it is empty where no expression has failed.
+	Text string
 }
 
 // Code returns the structured error code: `validation` for a required field that ended up null,

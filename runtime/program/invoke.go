@@ -53,7 +53,7 @@ func (p *Construction) compileInvocations(c *compiler, source *revision.Construc
 }
 
 func (c *compiler) headerWrite(index int, write *revision.HeaderWrite) (call invocation, err error) {
-	call = invocation{name: new(block), valueType: arrow.BinaryTypes.String, site: c.site(OperationInvoke, index, write.Fields)}
+	call = invocation{name: new(block), valueType: arrow.BinaryTypes.String, site: c.site(OperationInvoke, index, write.Fields, write.Text)}
 	if *call.name, _, err = c.block(&write.Name, &stringType); err != nil {
 		return call, fmt.Errorf("name of header %d: %w", index, err)
 	}
@@ -65,7 +65,7 @@ func (c *compiler) headerWrite(index int, write *revision.HeaderWrite) (call inv
 
 func (c *compiler) attributeWrite(index int, write *revision.AttributeWrite) (call invocation, err error) {
 	want := attributeTypes[write.Attribute]
-	call = invocation{valueType: columnar.ArrowType(want), site: c.site(OperationInvoke, index, write.Fields)}
+	call = invocation{valueType: columnar.ArrowType(want), site: c.site(OperationInvoke, index, write.Fields, write.Text)}
 	if call.value, _, err = c.block(&write.Value, &want); err != nil {
 		return call, fmt.Errorf("attribute %s: %w", write.Attribute, err)
 	}

@@ -44,7 +44,7 @@ func (j *Journal) Report(event Event) {
 func (j *Journal) keep(event *Event) {
 	fresh := entry{ErrorReading: message.ErrorReading{
 		Kind: uint8(event.Node.Kind), Name: event.Node.Name, Event: string(event.Kind), Severity: uint8(event.Severity), Relay: event.Relay,
-		Fault: message.Fault{Code: event.Code, Message: shown(event.Message), Hint: hintOf(failure.Project(event.Cause))},
+		Fault: message.Fault{Code: event.Code, Message: shown(cmp.Or(event.Brief, event.Message)), Hint: hintOf(failure.Project(event.Cause))},
 		Count: uint64(max(event.Count, 1)), Rows: uint64(event.Rows), First: event.Time.UnixNano(), Last: cmp.Or(event.Last, event.Time).UnixNano(),
 	}}
 	fresh.pattern = string(appendPattern(nil, fresh.Fault.Message))

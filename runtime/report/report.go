@@ -63,6 +63,10 @@ type Event struct {
 	// Reference identifies a message error; a UUIDv7.
 	Reference string
 	Message   string
+	// Brief is the Message without the code, for those who show that apart; empty if the Message has none.
+	Brief string
+	// Origin is the batch.Origins of a failed row; 0 where that is unknown.
+	Origin int64
 	// Rows is the number of rows that the event stands for.
 	Rows int
 	// Count is the number of equal failures that a Tally has gathered; the event is the first of them.

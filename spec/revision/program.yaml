@@ -2,7 +2,7 @@ package: revision
 imports: [datatype]
 doc: |
   Typed execution revisions: the complete in-memory plan that the data plane executes. A revision
-  is derived from one committed schedule and holds no Model and no NSPL text (Execution Plans).
+  is derived from one committed schedule and holds no Model, and NSPL text only for errors to quote (Execution Plans).
 roots: [Values]
 enums:
   - name: RecordAttribute
@@ -163,6 +163,7 @@ structs:
     fields:
       - {name: Block, type: Block, doc: The condition.}
       - {name: Fields, type: "[]string", doc: "Sorted paths that it reads, such as input.amount."}
+      - {name: Text, type: string, doc: The clause as row errors quote it.}
   - name: InheritColumn
     doc: Shares an input column with the output.
     fields: [{name: Input, type: u32, doc: Input column.}, {name: Output, type: u32, doc: Output column.}]
@@ -172,6 +173,7 @@ structs:
       - {name: Output, type: u32, doc: Output column.}
       - {name: Value, type: Block, doc: The value.}
       - {name: Fields, type: "[]string", doc: "Affected paths: the target first, then every field read, sorted."}
+      - {name: Text, type: string, doc: The assignment as row errors quote it.}
   - name: Construction
     doc: Builds output rows from input rows.
     fields:
@@ -187,15 +189,16 @@ structs:
       - {name: Position, type: u32, doc: Index in the INVOKE list; header writes have the remaining ones.}
       - {name: Value, type: Block, doc: Null writes nothing.}
       - {name: Fields, type: "[]string", doc: Paths that it reads.}
+      - {name: Text, type: string, doc: The value as row errors quote it.}
   - name: HeaderWrite
     doc: One write_header of an INVOKE list.
-    fields: [{name: Name, type: Block, doc: A STRING.}, {name: Value, type: Block, doc: A STRING.}, {name: Fields, type: "[]string", doc: Paths that it reads.}]
+    fields: [{name: Name, type: Block, doc: A STRING.}, {name: Value, type: Block, doc: A STRING.}, {name: Fields, type: "[]string", doc: Paths that it reads.}, {name: Text, type: string, doc: The call as row errors quote it.}]
   - name: Filter
     doc: A predicate with its own registers.
     fields: [{name: Registers, type: u32, doc: Number of registers.}, {name: Predicate, type: Predicate, doc: The condition.}]
   - name: Values
     doc: A tuple of computed values, such as a deduplication key.
-    fields: [{name: Registers, type: u32, doc: Number of registers.}, {name: Blocks, type: "[]Block", doc: One per value.}, {name: Fields, type: "[]string", doc: "Sorted paths that are read."}]
+    fields: [{name: Registers, type: u32, doc: Number of registers.}, {name: Blocks, type: "[]Block", doc: One per value.}, {name: Fields, type: "[]string", doc: "Sorted paths that are read."}, {name: Texts, type: "[]string", doc: "Each value as row errors quote it, or none."}]
 unions:
   - {name: Step, doc: One typed column operation., variants: [Load, ConstantInteger, ConstantFloat, ConstantString, ConstantBool, ConstantNull, UnaryStep, BinaryStep, CastStep, CallStep, LookupStep, ArrayStep, ChooseStep, ScriptStep, DocumentStep]}
   - {name: ConstructionOperation, doc: One ordered step of a construction., variants: [InheritColumn, AssignColumn]}

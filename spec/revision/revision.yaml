@@ -405,7 +405,7 @@ structs:
       - {name: StartVersion, type: u64, doc: That of the domain at the statement. A START AT with a higher one came later.}
   - name: Junction
     doc: Processor plan of a junction.
-    fields: [{name: Unnest, type: "[]u32", doc: "Columns of the input that hold lists. The routes read one row for each element, in which the elements stand for the lists."}]
+    fields: [{name: Unnest, type: "[]u32", doc: "Columns of the input that hold lists. The routes read one row for each element, in which the elements stand for the lists."}, {name: Selection, type: "?Ranking", doc: "ORDER BY and LIMIT over the whole input of a replay. The keys read INPUT, and ties keep their order."}]
   - name: Deduplicator
     doc: Processor plan of a deduplicator.
     fields: [{name: Keys, type: Values, doc: Key tuple.}, {name: KeyTypes, type: "[]datatype.Type", doc: Types of the tuple.}, {name: MaxTime, type: i64, doc: Nanoseconds that a key is remembered.}]
@@ -512,7 +512,7 @@ structs:
       - {name: Delay, type: i64, doc: Nanoseconds for which values count after they left the window.}
   - name: Accumulator
     doc: One shared aggregate.
-    fields: [{name: Histogram, type: "?Histogram", doc: For PERCENTILE only.}, {name: Aggregate, type: Aggregate, doc: The function.}, {name: Argument, type: u32, doc: Index of its value in Arguments.}, {name: Type, type: datatype.Type, doc: Result type.}, {name: By, type: u32, doc: "Index in Arguments of the key of ARG_MIN and ARG_MAX, and of the second value of CORR and COVAR_SAMP."}, {name: Percent, type: f64, doc: Of QUANTILE and APPROX_PERCENTILE.}]
+    fields: [{name: Histogram, type: "?Histogram", doc: For PERCENTILE only.}, {name: Aggregate, type: Aggregate, doc: The function.}, {name: Argument, type: u32, doc: Index of its value in Arguments.}, {name: Type, type: datatype.Type, doc: Result type.}, {name: By, type: u32, doc: "Index in Arguments of the key of ARG_MIN and ARG_MAX, and of the second value of CORR and COVAR_SAMP."}, {name: Percent, type: f64, doc: Of QUANTILE and APPROX_PERCENTILE.}, {name: Text, type: string, doc: "The first assignment that reads it, as errors quote it."}]
   - name: WindowProcessor
     doc: Processor plan of a window processor.
     fields:

@@ -7,6 +7,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 
 	"nervix/generated/revision"
+	"nervix/runtime/batch"
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/file"
 	"nervix/runtime/columnar"
@@ -117,6 +118,7 @@ func (a *arrowRows) columns(rows int) connector.Payloads {
 			columns[i], failed = a.spelled(i, rows, failed)
 		}
 	}
+	f.lines = batch.Consecutive(int64(a.in.Passed) + 1)
 	if failed == nil {
 		return f.payloads(columns, rows)
 	}
@@ -129,6 +131,7 @@ func (a *arrowRows) columns(rows int) connector.Payloads {
 			kept = append(kept, int32(row))
 		}
 	}
+	f.lines = f.lines.Take(kept)
 	return f.payloads(columnar.TakeAll(columns, kept), len(kept))
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/batch"
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/json"
 	"nervix/runtime/columnar"
@@ -54,6 +55,8 @@ type filler struct {
 	scanner json.Scanner
 	judge   codec.Decoder
 	refused []connector.Refusal
+	// lines are those of the rows since the last payloads.
+	lines batch.Origins
 	// value and spare hold the JSON of one value.
 	value, spare []byte
 }
@@ -124,5 +127,5 @@ func (f *filler) refuse(object []byte, lines int) {
 func (f *filler) payloads(columns []arrow.Array, rows int) connector.Payloads {
 	refused := f.refused
 	f.refused = nil
-	return connector.Payloads{Record: f.record(columns, rows), Piece: &connector.Piece{Refused: refused}}
+	return connector.Payloads{Record: f.record(columns, rows), Piece: &connector.Piece{Refused: refused, Rows: f.lines}}
 }

@@ -25,7 +25,11 @@ func (in *Input) Served(of *revision.Codec, schema *revision.Schema, objects boo
 		if damaged, is := err.(*failure.DamagedFile); is { // its advice is for a server
 			err = (&failure.ReadFailed{Path: in.Name}).WithCause(damaged.Unwrap())
 		}
-		return Piece{Payloads: connector.Payloads{Records: group.Records, Record: group.Record, Piece: &connector.Piece{Starts: group.Starts}}}, in.Failed(err)
+		places := &connector.Piece{Starts: group.Starts}
+		for row, line := range group.Lines {
+			places.Rows.Append(row, line)
+		}
+		return Piece{Payloads: connector.Payloads{Records: group.Records, Record: group.Record, Piece: places}}, in.Failed(err)
 	}, nil
 }
 

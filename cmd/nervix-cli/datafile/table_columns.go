@@ -88,6 +88,7 @@ func (t *textRows) fill(cells []cell) {
 		sound = f.spelled(s, value, t.in.Passed+1, t.columns, &columns[i]) && sound
 	}
 	if sound {
+		f.lines.Append(row, int64(t.in.Passed)+1)
 		t.columns.Commit()
 		return
 	}

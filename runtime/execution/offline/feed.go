@@ -32,6 +32,12 @@ type Feed struct {
 	Refused func(error)
 }
 
+// lineBits are those of an origin that hold its line. The others number its feed.
+const lineBits = 48
+
+// Locate returns the index of the feed, and the line from 1, of the Origin of an event. The line is 0 if it is unknown.
+func Locate(origin int64) (feed int, line int64) { return int(origin >> lineBits), origin & (1<<lineBits - 1) }
+
 // A record arrives at the latest time that its feed has shown so far. A wrong clock must not take the feed with it, or
 // every later row would be late. So a time that jumps ahead by more than lead counts as from the future, and moves
 // nothing, when most of the next records go on from before the jump. It takes a few witnesses, or a jump of days: a
@@ -53,6 +59,7 @@ const (
 // cursor is the place in a feed.
 type cursor struct {
 	Feed
+	index int
 	replay   *Replay
 	ingestor *ingest.Ingestor
 	logs     bool
@@ -90,7 +97,7 @@ func (r *Replay) Play(ctx context.Context, feeds []Feed) error {
 			return errors.New("the revision has no ingestor for a feed")
 		}
 		pace := node.PaceOf(r.tasks, ingestor.Task, feed.Time != nil && ingestor.DatedOtherwise(*feed.Time))
-		cursors[i] = &cursor{Feed: feed, replay: r, ingestor: ingestor, logs: ingestor.LogsRefusals(), pace: pace, latest: undated}
+		cursors[i] = &cursor{Feed: feed, index: i, replay: r, ingestor: ingestor, logs: ingestor.LogsRefusals(), pace: pace, latest: undated}
 	}
 	r.planJoins(cursors)
 	if !r.begun {
@@ -209,7 +216,7 @@ func (c *cursor) decode(ctx context.Context) bool {
 		case err != nil:
 			c.replay.err = err
 		default:
-			c.decoding, c.piece = c.ingestor.Decode(ctx, payloads), payloads.Piece
+			c.decoding, c.piece = c.ingestor.Decode(ctx, payloads, int64(c.index)<<lineBits), payloads.Piece
 		}
 	}
 	return false

@@ -17,7 +17,7 @@ const resultBytes = 8 << 20
 
 // send settles the rows of a round by their answers, whose records are right.
 func (l *Lookup) send(ctx context.Context, b *batch.Batch, right []arrow.Array) {
-	all := &operator.Rows{Low: b.Low, High: b.High, Marks: b.Marks, Keys: b.Keys, Acks: b.Acks}
+	all := &operator.Rows{Low: b.Low, High: b.High, Marks: b.Marks, Origins: b.Origins, Keys: b.Keys, Acks: b.Acks}
 	all.Frame.Rows, all.Frame.Now = b.Rows, l.host.Env().Clock.Now()
 	rest := b.Columns[len(l.plan.KeyTypes):]
 	all.Frame.Input, all.Frame.State = rest[:l.inputs], rest[l.inputs:]

@@ -443,7 +443,7 @@ func (e *emitter) attributes(b *batch.Batch) []connector.Attributes {
 
 // inputRows returns the original rows of a buffered batch for the error route.
 func (e *emitter) inputRows(b *batch.Batch) *operator.Rows {
-	r := &operator.Rows{Low: b.Low, High: b.High, Marks: b.Marks, Keys: b.Keys}
+	r := &operator.Rows{Low: b.Low, High: b.High, Marks: b.Marks, Origins: b.Origins, Keys: b.Keys}
 	r.Frame.Rows, r.Frame.Now = b.Rows, e.host.Env().Clock.Now()
 	if e.keepsInput {
 		kept := b.Columns[e.recordWidth():e.buffer.Width]

@@ -6,6 +6,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/runtime/ack"
+	"nervix/runtime/batch"
 	"nervix/runtime/codec"
 	"nervix/runtime/columnar/header"
 	"nervix/runtime/connector"
@@ -26,6 +27,8 @@ type decoded struct {
 	bytes   int64 // of the payloads, as they are accounted
 	// positions are those of the rows; empty unless a program reads them, or the rows have event times.
 	positions []connector.Position
+	// origins are known only in a replay.
+	origins batch.Origins
 	// run is where the rows lie in the log of a source of files; the zero value for other sources.
 	run run
 	// headers are those of the rows; nil unless a program reads them.

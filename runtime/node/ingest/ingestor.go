@@ -323,7 +323,8 @@ func (n *ingestor) Poll(ctx context.Context) (rows int, found bool) {
 func (n *ingestor) process(ctx context.Context, group *decoded) {
 	marks := n.arrive(group.arrived)
 	r := n.host.Begin(&batch.Batch{
-		Columns: group.columns, Rows: group.rows, Low: group.arrived, High: group.arrived, Marks: marks, Acks: ack.Concat(group.acks, group.counts),
+		Columns: group.columns, Rows: group.rows, Low: group.arrived, High: group.arrived, Marks: marks, Origins: group.origins,
+		Acks: ack.Concat(group.acks, group.counts),
 	}, nil)
 	defer n.host.End()
 	if n.positions {

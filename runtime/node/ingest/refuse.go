@@ -1,7 +1,6 @@
 package ingest
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"slices"
@@ -11,7 +10,6 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/connector"
-	"nervix/runtime/text/charset"
 )
 
 // original is a record as it arrived. It is kept as long as the ingestor may still refuse the record.
@@ -72,13 +70,7 @@ func (n *ingestor) arrivals(payloads connector.Payloads) arrivals {
 		return a
 	}
 	a.asLines = !needsOriginals
-	start := a.start(0)
-	for line := range bytes.Lines(a.Lines) {
-		if len(bytes.Trim(charset.TrimMark(line), " \t\r\n")) > 0 {
-			a.Records, a.starts = append(a.Records, bytes.TrimSuffix(line, []byte("\n"))), append(a.starts, start)
-		}
-		start.Lines++
-	}
+	a.Records, a.starts = splitLines(a.Lines, a.start(0))
 	a.Lines = nil
 	return a
 }

@@ -21,6 +21,8 @@ type Decoding struct {
 	of   *ingestor
 	left arrivals
 	done bool
+	// base is added to the line of each row, which gives its origin.
+	base int64
 }
 
 // Records are decoded records that wait to be fed.
@@ -31,12 +33,16 @@ type Records struct {
 }
 
 // Decode begins to decode payloads. Their memory is free when Next has returned nil. A Record is taken as their rows;
-// it must not be given where refused records are sent on.
-func (n *Ingestor) Decode(ctx context.Context, payloads connector.Payloads) *Decoding {
+// it must not be given where refused records are sent on. The origin of a row is its line plus base.
+func (n *Ingestor) Decode(ctx context.Context, payloads connector.Payloads, base int64) *Decoding {
 	if payloads.Record != nil {
+		if payloads.Lines != nil || len(payloads.Records) > 0 {
+			decoded := arrivals{Payloads: payloads, starts: payloads.Piece.Starts, next: int(payloads.Record.NumRows())}
+			payloads.Piece.Rows = decoded.lines(0)
+		}
 		payloads.Lines, payloads.Records = nil, nil
 	}
-	d := &Decoding{of: n.work, left: n.work.arrivals(payloads)}
+	d := &Decoding{of: n.work, left: n.work.arrivals(payloads), base: base}
 	d.left.work = budget.Work{Done: ctx.Done()}
 	return d
 }
@@ -49,10 +55,13 @@ func (d *Decoding) Next() *Records {
 	n := d.of
 	if record := d.left.Record; record != nil {
 		d.done = true
-		return &Records{group: n.groupOf(record)}
+		group := n.groupOf(record)
+		group.origins = d.left.Piece.Rows.Plus(d.base)
+		return &Records{group: group}
 	}
-	group := n.newGroup()
+	group, from := n.newGroup(), d.left.next
 	n.decode(group, &d.left)
+	group.origins = d.left.lines(from).Plus(d.base)
 	d.done = d.left.stopped || d.left.next >= len(d.left.Records)
 	group.columns, _ = group.decoder.Finish()
 	n.returnDecoder(group)
@@ -158,7 +167,7 @@ func (n *ingestor) sendRefused(ctx context.Context, refused []refusedRecord) {
 
 // slice returns some rows of a group, without their shares and times.
 func (d *decoded) slice(from, to int) *decoded {
-	part := &decoded{columns: d.columns, rows: to - from}
+	part := &decoded{columns: d.columns, rows: to - from, origins: d.origins.From(from)}
 	if part.rows < d.rows {
 		part.columns = make([]arrow.Array, len(d.columns))
 		for i, column := range d.columns {

@@ -20,6 +20,7 @@ type Rows struct {
 	Frame     program.Frame
 	Low, High []int64
 	Marks     []int64
+	Origins batch.Origins
 	Keys      batch.Keys
 	Acks      ack.Set
 	// Positions are those of rows that the state has taken over, if it has asked for them. The next batch reuses the list.
@@ -88,13 +89,13 @@ func (r *Rows) Fork() *Rows {
 // Gather makes a batch of result columns for the selected rows; it takes over their shares and
 // settles the others with success.
 func (r *Rows) Gather(schema *arrow.Schema, columns []arrow.Array, selected []int32) *batch.Batch {
-	b := &batch.Batch{Schema: schema, Columns: columns, Rows: r.Frame.Rows, Low: r.Low, High: r.High, Marks: r.Marks, Keys: r.Keys, Acks: r.Acks}
+	b := &batch.Batch{Schema: schema, Columns: columns, Rows: r.Frame.Rows, Low: r.Low, High: r.High, Marks: r.Marks, Origins: r.Origins, Keys: r.Keys, Acks: r.Acks}
 	if selected == nil {
 		return b
 	}
 	b.Rows = len(selected)
 	b.Low, b.High = batch.TakeTimes(r.Low, r.High, selected)
-	b.Marks = batch.TakeMarks(r.Marks, selected)
+	b.Marks, b.Origins = batch.TakeMarks(r.Marks, selected), r.Origins.Take(selected)
 	b.Keys = r.Keys.Take(selected)
 	b.Acks = r.Acks.Take(selected)
 	return b
@@ -180,6 +181,7 @@ const MergedRows = 1024
 // Part returns neighbours among the selected rows, with their shares. before counts the selected rows in front of them.
 func (r *Rows) Part(selected []int32, before int) *Rows {
 	part := &Rows{Frame: r.Frame.Take(selected), Marks: batch.TakeMarks(r.Marks, selected), Keys: r.Keys.Take(selected), Acks: r.Acks.Copy(selected)}
+	part.Origins = r.Origins.Take(selected)
 	part.Low, part.High = batch.TakeTimes(r.Low, r.High, selected)
 	if r.Positions != nil {
 		part.Positions = batch.Pick(r.Positions, selected)

@@ -81,7 +81,7 @@ func (w *Set) finish(c *closing) {
 				}
 			}
 			if cause != nil {
-				out.Failed = append(out.Failed, Failed{int32(first + group), -1, cause})
+				out.Failed = append(out.Failed, Failed{int32(first + group), -1, cause, slot.Text})
 			}
 		}
 	}

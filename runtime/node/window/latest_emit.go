@@ -25,7 +25,7 @@ func (w *Set) Unfit(result *program.Result) (refused []Failed) {
 	for i := range result.Columns[0].Len() {
 		accumulator, cause := w.unfit(values, i)
 		if cause != nil {
-			refused = append(refused, Failed{batch.RowAt(result.Selected, i), int32(w.plan.Accumulators[accumulator].Argument), cause})
+			refused = append(refused, Failed{batch.RowAt(result.Selected, i), int32(w.plan.Accumulators[accumulator].Argument), cause, w.plan.Accumulators[accumulator].Text})
 		}
 	}
 	return refused
@@ -143,28 +143,28 @@ func (w *Set) foldRows(c *computing, all []table.ID) {
 		}
 		results := c.results[:len(ids)]
 		c.results = c.results[len(ids):]
-		fail := func(row int32, cause failure.Failure) {
+		fail := func(row int32, cause failure.Failure, text string) {
 			if len(c.failed) == 0 || c.failed[len(c.failed)-1].Row != results[row] {
-				c.failed = append(c.failed, Failed{results[row], -1, cause})
+				c.failed = append(c.failed, Failed{results[row], -1, cause, text})
 			}
 		}
 		if err != nil {
 			var cause failure.Failure = errUncomputed
 			errors.As(err, &cause)
 			for row := range results {
-				fail(int32(row), cause)
+				fail(int32(row), cause, "")
 			}
 			return
 		}
 		for _, failed := range result.Errors {
-			fail(failed.Row, failed.Failure)
+			fail(failed.Row, failed.Failure, failed.Text)
 		}
 		count := len(ids) - len(result.Errors)
 		if count == 0 {
 			return
 		}
 		for _, failed := range w.Unfit(&result) {
-			fail(failed.Row, failed.Cause)
+			fail(failed.Row, failed.Cause, failed.Text)
 		}
 		times := make([]int64, len(ids))
 		for i, id := range ids {

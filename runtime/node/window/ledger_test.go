@@ -383,7 +383,7 @@ func TestAClockThatIsBehindOpensNoTotalAgain(t *testing.T) {
 	k.now = 99
 	k.succeed(plan, statename.Carry{}, true)
 	refused, _ := k.Add(Rows{Arguments: []arrow.Array{numbers[int64](1), numbers[int64](1)}, Count: 1, Times: []int64{98}}, k.now)
-	require.Equal(t, []Failed{{0, -1, ErrLate}}, refused)
+	require.Equal(t, []Failed{{0, -1, ErrLate, ""}}, refused)
 	require.Empty(t, k.emit(false))
 }
 

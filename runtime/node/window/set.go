@@ -102,6 +102,8 @@ type Failed struct {
 	// Argument is the one that kept the row out, or -1.
 	Argument int32
 	Cause    failure.Failure
+	// Text quotes the assignment whose aggregate has failed, if one has.
+	Text string
 }
 
 // ErrLate is the cause for a row whose ALIGNED windows have all closed, or whose session has.
@@ -214,7 +216,7 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 		}
 		switch accumulator, cause := w.unfit(values, i); {
 		case cause != nil:
-			refused = append(refused, Failed{w.row, int32(w.plan.Accumulators[accumulator].Argument), cause})
+			refused = append(refused, Failed{w.row, int32(w.plan.Accumulators[accumulator].Argument), cause, w.plan.Accumulators[accumulator].Text})
 		case w.endless:
 			w.place(state, w.onlyPane(state), r.Times[w.row], i)
 		case w.plan.Alignment == nil && w.plan.UntilEnd:
@@ -222,7 +224,7 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 		case w.plan.Alignment == nil:
 			w.arrive(state, r.Times[w.row], values, i, now)
 		case !w.arriveDated(state, r.Times[w.row], mark, values, i, now):
-			refused = append(refused, Failed{w.row, -1, ErrLate})
+			refused = append(refused, Failed{w.row, -1, ErrLate, ""})
 		}
 	}
 	w.enterPlaced(r.Count, values, now)
