@@ -35,15 +35,25 @@ define stripped
 	  GOOS=$${platform%/*} GOARCH=$${platform#*/} go build -buildvcs=false -ldflags '-s -w -X main.version=$(VERSION)' \
 	    -o $(BIN)/release/$${platform%/*}-$${platform#*/}/ ./cmd/... || exit; \
 	done
-	cd tools/pack && go build -buildvcs=false -o ../../$(BIN)/pack .
+	$(packer)
+endef
+packer = cd tools/pack && go build -buildvcs=false -o ../../$(BIN)/pack .
+define tarball
+	cd tools/typescript && npm ci --ignore-scripts --no-audit --no-fund
+	node tools/typescript/pack.mjs dist '$(VERSION)'
 endef
 
 package: ## Write archives, .deb, .rpm and OCI images of PLATFORMS, and the libraries, into dist/; needs node and npm
 	$(call stripped,$(PLATFORMS))
 	rm -rf dist
 	$(PACK) -platforms '$(PLATFORMS)' -maintainer '$(MAINTAINER)' -dist dist
-	cd tools/typescript && npm ci --ignore-scripts --no-audit --no-fund
-	node tools/typescript/pack.mjs dist '$(VERSION)'
+	$(tarball)
+
+libraries: ## Write only the libraries for Python and TypeScript into dist/; needs node and npm
+	$(packer)
+	rm -rf dist
+	$(PACK) -libraries -dist dist
+	$(tarball)
 
 install: ## Install the programs, completions, manual pages and the systemd unit below DESTDIR and PREFIX
 	$(call stripped)

@@ -53,6 +53,7 @@ func run(arguments []string, out io.Writer) (err error) {
 	flags.StringVar(&r.maintainer, "maintainer", "Nervix", "who answers for the packages")
 	seconds := flags.Int64("time", 0, "time of all files, in seconds since 1970")
 	platforms := flags.String("platforms", "", "platforms to package, such as 'linux/amd64 darwin/arm64'")
+	libraries := flags.Bool("libraries", false, "package only the wheel, which needs no programs")
 	dist := flags.String("dist", "dist", "folder for the packages")
 	prefix := flags.String("prefix", "", "install below this folder instead of packaging")
 	destination := flags.String("destdir", "", "folder that stands for / when installing")
@@ -61,20 +62,23 @@ func run(arguments []string, out io.Writer) (err error) {
 	if !semantic.MatchString(r.version) {
 		return fmt.Errorf("the version %q is not like 1.2.3, 1.2.3-rc1 or 1.2.3+build", r.version)
 	}
+	if *libraries {
+		return r.pack(nil, *dist, out)
+	}
 	if r.shared, err = r.sharedFiles(); err != nil {
 		return err
 	}
 	if *prefix != "" {
 		return r.install(*destination, *prefix, out)
 	}
+	if strings.TrimSpace(*platforms) == "" {
+		return errors.New("name a platform with -platforms, or a -prefix")
+	}
 	return r.pack(strings.Fields(*platforms), *dist, out)
 }
 
-// pack writes the packages of the platforms, and their checksums.
+// pack writes the packages of the platforms, the wheel, and their checksums.
 func (r *release) pack(platforms []string, dist string, out io.Writer) error {
-	if len(platforms) == 0 {
-		return errors.New("name a platform with -platforms, or a -prefix")
-	}
 	if err := os.MkdirAll(dist, 0o755); err != nil {
 		return err
 	}

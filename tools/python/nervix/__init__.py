@@ -1,6 +1,7 @@
 """Client of the Nervix stream processor: commands, producers and consumers. Begin with `connect`."""
 
 from . import wire
+from ._apply import Difference
 from ._client import Client, connect, new_reference
 from ._connection import TLS
 from ._consumer import Batch, Consumer, StaleAttempt
@@ -19,6 +20,7 @@ __all__ = [
     "Client",
     "Consumer",
     "Data",
+    "Difference",
     "Error",
     "HandleEnd",
     "HandleEnded",

@@ -9,7 +9,7 @@ import uuid
 from collections.abc import Callable, Iterator, Sequence
 from typing import Self, TypeVar
 
-from . import wire
+from . import _apply, wire
 from ._connection import TLS, Login
 from ._consumer import Consumer
 from ._errors import Error, OutcomeUnknown, closed, passing, refusal, unexpected, unserved
@@ -111,6 +111,34 @@ class Client:
             raise unexpected(result)
         return result
 
+    def apply(self, text: str, *, domain: str = "", dry_run: bool = False, keep_state: bool = False, timeout: float | None = None) -> _apply.Difference:
+        """Brings a domain to what the text of a graph's file describes, in one transaction, as `nervix-cli apply --yes` does.
+
+        The text must name no other domain than `domain`, or else the selected one. `keep_state` refuses a change that discards state.
+        """
+        deadline = Deadline(timeout)
+
+        def ask(action: wire.Execute | wire.Plan, until: Deadline = deadline) -> wire.Result:
+            result = self._persist(action, until)
+            if not isinstance(result, wire.Result):
+                raise unexpected(result)
+            return result
+
+        def run(statement: str, within: str, preview: wire.PreviewIdentity | None) -> wire.Result:
+            return ask(wire.Execute(reference=new_reference(), text=statement, domain=within, expected_preview=preview))
+
+        with self._taking_turn(deadline):
+            if self.transaction:
+                raise Error("not_applicable", "Validation", "the text cannot be applied while a transaction is open")
+            selected, planning = self._domain, wire.Plan(text=text, domain=domain or self._domain)
+            try:
+                return _apply.apply(lambda: ask(planning), run, dry_run, keep_state)
+            finally:
+                if left := self.transaction:
+                    with contextlib.suppress(Error, TimeoutError):
+                        ask(wire.Execute(reference=new_reference(), text="REVERT;", domain=left.domain), Deadline(self._nodes.patience))
+                self._domain = selected
+
     def use(self, domain: str, *, timeout: float | None = None) -> None:
         """Selects a domain: the statement USE."""
         deadline = Deadline(timeout)
@@ -208,7 +236,7 @@ class Client:
         finally:
             self._turn.release()
 
-    def _persist(self, action: wire.Execute | wire.SelectDomain | wire.ListDomains, deadline: Deadline, uncertain: bool = False) -> wire.Report:
+    def _persist(self, action: wire.Execute | wire.SelectDomain | wire.ListDomains | wire.Plan, deadline: Deadline, uncertain: bool = False) -> wire.Report:
         """Repeats a request until its outcome is certain.
 
         `uncertain` tells that an earlier try may have been admitted. From then on only an answer about the command

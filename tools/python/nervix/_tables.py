@@ -3,9 +3,11 @@
 No message holds a value, since a field may be sensitive. Those of pyarrow do, so they are never passed on.
 """
 
+import contextlib
 import datetime
 import math
 import numbers
+import re
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, Protocol, TypeAlias
@@ -26,6 +28,7 @@ Data: TypeAlias = ArrowStream | Iterable[Mapping[str, Any]]
 
 _EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 _MICROSECOND = datetime.timedelta(microseconds=1)
+_RFC_3339 = re.compile(r"(\d{4}-\d\d-\d\d[Tt ]\d\d:\d\d:\d\d)(?:\.(\d+))?([Zz]|[-+]\d\d:[0-5]\d)", re.ASCII)
 # From here on a number rounds to infinity in 32 bits.
 _BEYOND_F32 = 2.0**128 - 2.0**103
 
@@ -150,7 +153,22 @@ def _column_of_table(table: pa.Table, field: pa.Field) -> pa.ChunkedArray:
         reason = str(unfit)
     except pa.ArrowException:
         reason = "a value does not fit exactly"
-    raise Error("fields_differ", "Validation", f"field '{field.name}' is declared as {field.type}, but given as {column.type}: {reason}")
+    raise Error("fields_differ", "Validation", f"field '{field.name}' is declared as {_declared(field)}, but given as {_named(column.type)}: {reason}")
+
+
+def _declared(field: pa.Field) -> str:
+    return _named(field.type).replace("STRING", "JSON") if field.metadata else _named(field.type)
+
+
+def _named(of: pa.DataType) -> str:
+    """Returns the type of NSPL, or the name in Arrow of a type that NSPL lacks."""
+    if pa.types.is_dictionary(of):
+        return _named(of.value_type)
+    if _is_list(of):
+        return f"ARRAY<{_named(of.value_type)}, {of.list_size}>" if pa.types.is_fixed_size_list(of) else f"VEC<{_named(of.value_type)}>"
+    if _family(of) == "number":
+        return ("F" if pa.types.is_floating(of) else "I" if pa.types.is_signed_integer(of) else "U") + str(of.bit_width)
+    return {"text": "STRING", "instant": "DATETIME", "bool": "BOOL"}.get(_family(of), _family(of))
 
 
 def _cast(array: pa.Array, to: pa.DataType) -> pa.Array:
@@ -158,6 +176,11 @@ def _cast(array: pa.Array, to: pa.DataType) -> pa.Array:
         return pa.nulls(len(array), to)
     if pa.types.is_dictionary(array.type):
         return _cast(array.dictionary, to).take(array.indices)
+    if (_family(array.type), _family(to)) == ("text", "instant"):
+        try:
+            return pa.array([None if text is None else _instant(text) for text in array.to_pylist()], to)
+        except _Unfit as unfit:
+            raise _Unfit(f"each value must be {unfit}") from None
     if _family(array.type) != _family(to):
         raise _Unfit("a time needs a zone" if (_family(array.type), _family(to)) == ("local time", "instant") else "it is of another kind")
     if _is_list(to):
@@ -185,7 +208,7 @@ def _column_of_rows(given: list[Mapping[str, Any]], field: pa.Field) -> pa.Array
         reason = str(unfit)
     else:
         return pa.array(values, field.type)
-    raise Error("field_type", "Row", f"field '{name}' of row {len(values)} must be {reason}")
+    raise Error("field_type", "Row", f"field '{name}' of row {len(values)} must be {_declared(field)}: {reason}")
 
 
 def _converter(to: pa.DataType) -> Callable[[Any], object]:
@@ -257,9 +280,14 @@ def _text(value: Any) -> object:
 
 
 def _instant(value: Any) -> object:
+    fraction = ""
+    if isinstance(value, str) and (parts := _RFC_3339.fullmatch(value)):
+        # A datetime has no nanoseconds.
+        with contextlib.suppress(ValueError):
+            value, fraction = datetime.datetime.fromisoformat((parts[1] + parts[3]).upper()), parts[2] or ""
     if isinstance(value, datetime.datetime) and value.tzinfo is not None and value.utcoffset() is not None:
         # A Timestamp of pandas has nanoseconds too.
-        nanos = (value - _EPOCH) // _MICROSECOND * 1000 + getattr(value, "nanosecond", 0)
+        nanos = (value - _EPOCH) // _MICROSECOND * 1000 + getattr(value, "nanosecond", 0) + int(fraction[:9].ljust(9, "0"))
         if -(1 << 63) <= nanos < 1 << 63:
             return nanos
-    raise _Unfit("a datetime with a zone, between the years 1678 and 2261")
+    raise _Unfit("a datetime with a zone or a text of RFC 3339, between the years 1678 and 2261")

@@ -23,6 +23,31 @@ def test_results_and_failures(client):
     assert raised.value.class_ == "NotFound"
 
 
+def test_a_file_is_applied(client: nervix.Client) -> None:
+    text = """CREATE DOMAIN applied; // kept
+        CREATE INGESTOR entry FROM CLIENT (n I64) INTO r;
+        CREATE DEDUPLICATOR once FROM r DEDUPLICATE ON n MAX TIME 1h INTO fresh;
+        START;"""
+    selected = client.domain
+    with pytest.raises(nervix.Error, match="names domain 'applied'"):
+        client.apply(text)
+    assert client.apply(text, domain="applied", dry_run=True)["changes"]
+    assert "applied" not in [domain.name for domain in client.domains()]
+    assert client.apply(text, domain="applied")["changes"][-1]["action"] == "start"
+    assert (client.domain, client.transaction) == (selected, None)
+    client.use("applied")
+    assert client.apply(text)["changes"] == []
+    assert "// kept" in client.execute("SHOW TEXT;").lines[0]
+    with pytest.raises(nervix.Error) as raised:
+        client.apply(text.replace("ON n", "ON n + 1"), keep_state=True)
+    assert raised.value.code == "would_discard"
+    with pytest.raises(nervix.Error) as raised:
+        client.apply(text + "CREATE JUNCTION first FROM r LIMIT 1 INTO first;")
+    assert raised.value.has("endless_input")
+    assert client.transaction is None
+    assert [part["name"] for part in client.apply(text.replace("ON n", "ON n + 1"))["discards"]] == ["once"]
+
+
 def test_a_text_that_is_too_long_does_not_end_the_session(client):
     session = client.welcome.session
     with pytest.raises(nervix.Error) as raised:

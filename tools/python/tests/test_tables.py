@@ -1,5 +1,6 @@
 import datetime
 import traceback
+from collections.abc import Callable
 
 import numpy as np
 import pandas as pd
@@ -9,6 +10,7 @@ import pytest
 
 import nervix
 
+Ends = tuple[nervix.Producer, nervix.Consumer]
 FIELDS = """id U64, small I8 OPTIONAL, ratio F32 OPTIONAL, exact F64 OPTIONAL, ok BOOL OPTIONAL, name STRING OPTIONAL,
   at DATETIME OPTIONAL, tags VEC<STRING> OPTIONAL, pair ARRAY<I32, 2> OPTIONAL, more JSON OPTIONAL"""
 AT = datetime.datetime(2026, 1, 2, 3, 4, 5, 6, tzinfo=datetime.timezone(datetime.timedelta(hours=2)))
@@ -62,6 +64,21 @@ def test_extremes_numpy_and_nanoseconds(ends):
     assert batch.rows()[0]["at"] == datetime.datetime(1999, 12, 31, 23, 59, 59, 123456, tzinfo=datetime.UTC)
 
 
+@pytest.mark.parametrize("shape", [list, pa.Table.from_pylist, pd.DataFrame, pl.DataFrame])
+def test_a_time_may_be_a_text(ends: Ends, shape: Callable[[list[dict[str, object]]], nervix.Data]) -> None:
+    texts = ["1970-01-01T00:00:01Z", "1970-01-01 01:00:00.123456789+01:00", "1969-12-31t23:59:59.5z", None]
+    [batch] = passed(ends, shape([{"id": 1, "at": text} for text in texts]), 4)
+    assert batch.record["at"].cast(pa.int64()).to_pylist() == [10**9, 123456789, -5 * 10**8, None]
+
+
+def test_a_refusal_names_the_types_of_nspl(ends: Ends) -> None:
+    for name, value, declared, given in ("at", 1, "DATETIME", "I64"), ("pair", ["a"], "ARRAY<I32, 2>", "VEC<STRING>"), ("more", True, "JSON", "BOOL"):
+        with pytest.raises(nervix.BatchError, match=f"declared as {declared}, but given as {given}:"):
+            ends[0].send(pa.table({"id": [1], name: [value]}))
+        with pytest.raises(nervix.BatchError, match=f"must be {declared}:"):
+            ends[0].send([{"id": 1, name: value}])
+
+
 def test_pandas_keeps_a_named_index_and_mixed_objects(ends):
     assert [row["id"] for row in passed(ends, pd.DataFrame({"exact": [1.5] * 3}, index=pd.RangeIndex(7, 10, name="id")), 3)[0].rows()] == [7, 8, 9]
     times = [pd.Timestamp("2026-01-01 12:00:00.123456789", tz=zone) for zone in ("UTC", "Europe/Berlin")]
@@ -101,6 +118,9 @@ UNFIT = [
     ("at", datetime.datetime(1977, 1, 1)),
     ("at", datetime.datetime(2777, 1, 1, tzinfo=datetime.UTC)),
     ("at", 77),
+    ("at", "1977-01-01T00:00:00"),
+    ("at", "1977-02-30T00:00:00Z"),
+    ("at", "2777-01-01T00:00:00Z"),
     ("tags", "77"),
     ("tags", ["77", None]),
     ("pair", [77]),

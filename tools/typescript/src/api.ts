@@ -1,5 +1,6 @@
 // What both transports export.
-export type { Client, CommandOptions, DomainOptions, ExecuteOptions, Result } from './client.js';
+export type { Difference } from './apply.js';
+export type { ApplyOptions, Client, CommandOptions, DomainOptions, ExecuteOptions, Result } from './client.js';
 export { newReference } from './commands.js';
 export type { Batch, Consumer } from './consumer.js';
 export { BatchError, NervixError } from './errors.js';

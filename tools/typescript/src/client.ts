@@ -1,3 +1,4 @@
+import { apply, type ApplyFlags, type Difference } from './apply.js';
 import { Commands, live, newReference, resultOf } from './commands.js';
 import { Consumer } from './consumer.js';
 import { failure, passing, refusal } from './errors.js';
@@ -28,6 +29,8 @@ export interface CommandOptions extends DomainOptions {
 
 export interface ExecuteOptions extends CommandOptions, Pick<wire.Execute, 'expectedPreview' | 'expectedPosition'> {}
 
+export interface ApplyOptions extends DomainOptions, ApplyFlags {}
+
 export interface Result extends wire.Result {
   /** The subscriptions that the command has opened. */
   subscriptions: Subscription[];
@@ -35,6 +38,8 @@ export interface Result extends wire.Result {
 
 /** The largest credit of a handle in batches. */
 const mostBatches = 1024;
+
+const revertMillis = 15_000;
 
 /** A session that survives its connections. Commands run in the order of the calls. */
 export class Client {
@@ -84,6 +89,34 @@ export class Client {
         return resultOf(session, action, bound);
       }, onUnknown);
       return { ...result, subscriptions: this.opened };
+    });
+  }
+
+  /**
+   * Brings a domain to what the text of a graph's file describes, in one transaction, as `nervix-cli apply --yes` does.
+   * The text must name no other domain than the option, or else the selected one.
+   */
+  apply(text: string, { signal, domain, ...flags }: ApplyOptions = {}): Promise<Difference> {
+    return this.commands.inTurn(signal, async (bound) => {
+      if (this.transaction) throw failure('not_applicable', 'the text cannot be applied while a transaction is open');
+      const selected = this.domain;
+      const plan = async (): Promise<wire.Result> => {
+        const answer = await this.commands.inspect({ is: 'Plan', text, domain: domain ?? selected }, bound);
+        if (answer.is !== 'Result' || answer.disposition !== 'Completed') throw refusal(answer);
+        return answer;
+      };
+      const run = (statement: string, within: string, expectedPreview?: wire.PreviewIdentity, until = bound): Promise<wire.Result> => {
+        const action = { is: 'Execute', reference: newReference(), text: statement, domain: within, expectedPreview } as const;
+        return this.commands.persist(action.reference, false, until, (session) => resultOf(session, action, until));
+      };
+      try {
+        return await apply(plan, run, flags);
+      } finally {
+        const left = this.commands.transaction;
+        // The caller's signal may have ended the work.
+        if (left && live(left)) await run('REVERT;', left.domain, undefined, AbortSignal.timeout(revertMillis)).catch(() => {});
+        this.commands.domain = selected;
+      }
     });
   }
 

@@ -6,17 +6,20 @@ const classes = {
   batch_unknown: 'OutcomeUnknown',
   connect_failed: 'Unavailable',
   connection_lost: 'Unavailable',
+  domain_changed: 'Preview',
   frame_too_large: 'Limit',
   handle_ended: 'State',
   invalid_row: 'Validation',
   malformed_frame: 'Protocol',
   no_selected_domain: 'State',
+  not_applicable: 'Validation',
   session_closed: 'Unavailable',
   stale_attempt: 'State',
   still_applying: 'OutcomeUnknown',
   subscription_ended: 'State',
   transport_lost: 'OutcomeUnknown',
   unexpected_frame: 'Protocol',
+  would_discard: 'State',
 };
 
 /** A failure of the server or of the library. Decide on `code` and `class`, never on the message. */

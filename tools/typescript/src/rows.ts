@@ -52,13 +52,13 @@ function invalid(row: number, field: string, problem: string): Error {
   return failure('invalid_row', `row ${row}, field '${field}': ${problem}`, undefined, { Row: String(row), Field: field });
 }
 
-function columnOf(rows: Row[], { name, type, nullable }: Field): Column<unknown> {
+function columnOf(rows: Row[], { name, type, nullable, metadata }: Field): Column<unknown> {
   const { wanted, fit } = ruleOf(type);
   const inherited = name in Object.prototype;
   const values = Array.from(rows, (row, index) => {
     const value = inherited && !Object.hasOwn(row, name) ? null : (row[name] ?? null);
     const fitted = value === null && nullable ? null : fit(value);
-    if (fitted === undefined) throw invalid(index, name, `expected ${wanted}`);
+    if (fitted === undefined) throw invalid(index, name, `expected ${nameOf(type, metadata?.size ? 'JSON' : 'STRING')}: ${wanted}`);
     return fitted;
   });
   if (type.typeId !== Type.FixedSizeList || !values.includes(null)) return columnFromValues(values, type);
@@ -73,6 +73,32 @@ function columnOf(rows: Row[], { name, type, nullable }: Field): Column<unknown>
 function fillerOf(type: DataType): unknown {
   if (type.typeId === Type.FixedSizeList) return Array.from({ length: type.stride }, () => fillerOf(type.children[0].type));
   return type.typeId === Type.List ? [] : type.typeId === Type.Utf8 ? '' : 0;
+}
+
+/** The type of NSPL. Arrow has one type for the two kinds of text. */
+function nameOf(type: DataType, text: string): string {
+  switch (type.typeId) {
+    case Type.Int:
+      return `${type.signed ? 'I' : 'U'}${type.bitWidth}`;
+    case Type.Float:
+      return type.values === Float32Array ? 'F32' : 'F64';
+    case Type.List:
+      return `VEC<${nameOf(type.children[0].type, text)}>`;
+    case Type.FixedSizeList:
+      return `ARRAY<${nameOf(type.children[0].type, text)}, ${type.stride}>`;
+    default:
+      return type.typeId === Type.Timestamp ? 'DATETIME' : type.typeId === Type.Bool ? 'BOOL' : text;
+  }
+}
+
+const rfc3339 = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:\.(\d+))?(Z|[-+]\d\d:\d\d)$/i;
+
+/** The nanoseconds of a text of RFC 3339. Date alone would drop some, and take 30 February for a day in March. */
+function nanosOf(text: string): bigint | undefined {
+  const [, day, clock, fraction = '', zone] = rfc3339.exec(text) ?? [];
+  const millis = zone ? Date.parse(`${day}T${clock}${zone.toUpperCase()}`) : NaN;
+  if (Number.isNaN(millis) || !new Date(`${day}T${clock}Z`).toISOString().startsWith(`${day}T${clock}`)) return undefined;
+  return BigInt(millis) * 1_000_000n + BigInt(fraction.slice(0, 9).padEnd(9, '0'));
 }
 
 interface Rule {
@@ -103,13 +129,13 @@ function ruleOf(type: DataType): Rule {
     case Type.Float: {
       const narrow = type.values === Float32Array;
       const overflows = (value: number) => narrow && Number.isFinite(value) && !Number.isFinite(Math.fround(value));
-      return { wanted: `a number within ${narrow ? 'F32' : 'F64'}`, fit: (value) => (typeof value === 'number' && !overflows(value) ? value : undefined) };
+      return { wanted: 'a number within its range', fit: (value) => (typeof value === 'number' && !overflows(value) ? value : undefined) };
     }
     case Type.Timestamp:
       return {
-        wanted: 'a Date, or a bigint of nanoseconds since 1970, within the years 1678 to 2261',
+        wanted: 'a Date, a text of RFC 3339, or a bigint of nanoseconds since 1970, within the years 1678 to 2261',
         fit(value) {
-          const nanos = value instanceof Date && !Number.isNaN(value.getTime()) ? BigInt(value.getTime()) * 1_000_000n : value;
+          const nanos = value instanceof Date && !Number.isNaN(value.getTime()) ? BigInt(value.getTime()) * 1_000_000n : typeof value === 'string' ? nanosOf(value) : value;
           return typeof nanos === 'bigint' && BigInt.asIntN(64, nanos) === nanos ? nanos : undefined;
         },
       };

@@ -141,7 +141,8 @@ for (const [transport, { connect, newReference, BatchError }] of Object.entries(
 
       const misfits = {
         a: [256, -1, 1.5, '1', null], g: [-1n, 2n ** 64n], h: [2 ** 53, NaN], i: [1e39, 1n], k: [1], l: [5, '\ud800', undefined],
-        m: [1700000000123, new Date(NaN), new Date('2300-01-01')], n: ['x', [null]], o: [['y']], p: [[[1], [0.5]]], unknown: [1],
+        m: [1700000000123, new Date(NaN), new Date('2300-01-01'), '2026-01-01T00:00:00', '2026-02-30T00:00:00Z', '2026-01-01T24:00:00Z'],
+        n: ['x', [null]], o: [['y']], p: [[[1], [0.5]]], unknown: [1],
       };
       for (const [field, values] of Object.entries(misfits)) {
         for (const value of values) {
@@ -149,6 +150,31 @@ for (const [transport, { connect, newReference, BatchError }] of Object.entries(
         }
       }
       await assert.rejects(producer.send([{ ...extremes, l: 'x'.repeat(4 << 20) }]), { outcome: 'NotAdmitted', code: 'batch_too_large' });
+    });
+
+    scene('a file is applied, and its times may be texts', {}, async ({ client, domain: selected }) => {
+      const domain = `${selected}_applied`;
+      const text = `CREATE DOMAIN ${domain}; // kept
+        CREATE INGESTOR entry FROM CLIENT (at DATETIME) INTO r;
+        CREATE DEDUPLICATOR once FROM r DEDUPLICATE ON at MAX TIME 1h INTO fresh;
+        CREATE EMITTER taken FROM fresh TO CLIENT;
+        START;`;
+      await assert.rejects(client.apply(text), { code: 'not_applicable' });
+      assert.ok((await client.apply(text, { domain, dryRun: true })).changes.length > 0);
+      await assert.rejects(client.use(domain), { class: 'NotFound' });
+      assert.equal((await client.apply(text, { domain })).changes.at(-1).action, 'start');
+      assert.deepEqual([client.domain, client.transaction], [selected, undefined]);
+      await client.use(domain);
+      assert.deepEqual((await client.apply(text)).changes, []);
+      assert.match((await client.execute('SHOW TEXT;')).lines[0], /kept/);
+      await assert.rejects(client.apply(text.replace('ON at', 'ON at, at'), { keepState: true }), { code: 'would_discard' });
+      await assert.rejects(client.apply(`${text} CREATE JUNCTION first FROM r LIMIT 1 INTO first;`), (error) => error.has('endless_input'));
+      assert.equal(client.transaction, undefined);
+
+      const [producer, consumer] = [await client.producer('entry'), await client.consumer('taken')];
+      await assert.rejects(producer.send([{ at: 1 }]), /field 'at': expected DATETIME:/);
+      await producer.submit(['1970-01-01T00:00:01Z', '1970-01-01 01:00:00.123456789+01:00', '1969-12-31t23:59:59.5z'].map((at) => ({ at })));
+      assert.deepEqual((await consumer.receive()).rows().map(({ at }) => at), [1_000_000_000n, 123_456_789n, -500_000_000n]);
     });
 
     scene('an opening is refused for an absent step, other fields or a stopped domain', {}, async ({ client }) => {
