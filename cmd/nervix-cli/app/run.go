@@ -50,6 +50,8 @@ graph or a file is unusable; 6 the graph needs a feature that is not implemented
 const replayExamples = `  nervix-cli run --where 'amount > 100' --set 'item = upper(item)' < orders.jsonl
   nervix-cli run access.log.gz --where 'status >= 500' --window 1m --by host
   nervix-cli run orders.csv --by item --set 'total = sum(amount)' --order 'total DESC' --limit 5
+  nervix-cli run orders.csv --order 'amount DESC' --limit 3
+  nervix-cli run orders.csv --by 'floor(amount)' --having 'count(*) > 10'
   nervix-cli run orders.csv --window month --zone Europe/Berlin --set 'total = sum(amount)'
   nervix-cli run orders.csv --out orders.parquet
   nervix-cli run graph.nspl orders.jsonl --out large_orders
@@ -77,7 +79,7 @@ type running struct {
 }
 
 // shortFlags describe the graph of the short form.
-var shortFlags = []string{"where", "set", "fields", "window", "step", "lateness", "by", "order", "limit", "type", "print-schema", "print-graph"}
+var shortFlags = []string{"where", "set", "fields", "window", "step", "lateness", "by", "having", "order", "limit", "type", "print-schema", "print-graph"}
 
 func (a *application) replayCommand() *cobra.Command {
 	r := &running{application: a, failed: map[failure.Code]int{}}
@@ -109,9 +111,10 @@ func (a *application) replayCommand() *cobra.Command {
 	flags.StringVar(&r.window, "window", "", "Width of windows at full units of time, such as 1m; or day, week, month or year in the zone of --zone. Without --set they count records.")
 	flags.StringVar(&r.step, "step", "", "Time from the start of one window to that of the next. Default: the width.")
 	flags.StringVar(&r.lateness, "lateness", "1m", "How long a window stays open after its end for records that are out of order. Without this flag, no record of a regular file is late.")
-	flags.StringSliceVar(&r.short.By, "by", nil, "Fields to group by, in every window or, without --window, over the whole input.")
-	flags.StringVar(&r.short.Order, "order", "", "Sorts the rows of each window, or the totals, by output fields, such as 'count DESC, host'.")
-	flags.Uint64Var(&r.short.Limit, "limit", 0, "Number of rows to keep of each window, or of the totals. Needs --order.")
+	flags.StringSliceVar(&r.short.By, "by", nil, "Fields, fields of --set or expressions to group by, in every window or, without --window, over the whole input.")
+	flags.Var(&conjunction{joined: &r.short.Having}, "having", "Keeps the groups, or the rows after --set, for which this expression is true, such as 'count(*) > 10'. May be repeated.")
+	flags.StringVar(&r.short.Order, "order", "", "Sorts the rows, or those of each window, by output fields, such as 'count DESC, host'.")
+	flags.Uint64Var(&r.short.Limit, "limit", 0, "Number of rows to keep. With --window it counts those of each window, and needs --order.")
 	flags.IntVar(&r.job.Sample, "sample", replay.DefaultSample, "Records of each file from which the schema is inferred.")
 	flags.BoolVar(&r.printSchema, "print-schema", false, "Prints the inferred schema as NSPL instead of running.")
 	flags.BoolVar(&r.printGraph, "print-graph", false, "Prints the graph that the flags stand for instead of running.")
@@ -239,8 +242,8 @@ func (r *running) configure(given func(flag string) bool) (err error) {
 		return misuse("--step and --lateness need --window")
 	case r.short.Calendar != "" && given("step"):
 		return misuse("--step does not go with the windows of a calendar; give --window a duration such as 7d")
-	case given("limit") && (r.short.Limit == 0 || strings.TrimSpace(r.short.Order) == ""):
-		return misuse("--limit is at least 1, and needs --order")
+	case given("limit") && (r.short.Limit == 0 || r.short.Windowed() && strings.TrimSpace(r.short.Order) == ""):
+		return misuse("--limit is at least 1, and with --window it needs --order")
 	case r.short.Windowed() && given("fields"):
 		return misuse("--fields does not go with --window, which writes the fields of --by and --set")
 	case given("threads") && (r.job.Threads < 1 || r.job.Threads > mostThreads):
@@ -294,12 +297,16 @@ func (r *running) draw(patient bool) (*replay.Graph, error) {
 	if errors.Is(err, replay.ErrNoValue) {
 		return nil, r.job.Empty()
 	}
+	unknown := errors.Is(err, failure.CodeUnknownIdentifier)
 	if mistake, is := errors.AsType[*replay.Mistake](err); is {
 		problem := output.Because(mistake.Text, mistake.Err)
 		problem.Where = mistake.Flag + "; --print-schema shows the fields of the first records"
 		r.printer.Problem(problem)
 		r.remark(drawn)
 		err = exitUnusable
+	}
+	if usage, is := errors.AsType[*failure.UsageError](err); inference.List != "" && (unknown || is && strings.Contains(usage.Reason, "names no field")) {
+		r.printer.Remark(fmt.Sprintf("'%s' is a list of objects; --each %[1]s reads them as the records", inference.List))
 	}
 	switch {
 	case r.printSchema && drawn != nil && (err == nil || errors.Is(err, exitUnusable) || drawn.Declared):
@@ -353,15 +360,19 @@ func (r *running) execute(ctx context.Context, graph *replay.Graph) error {
 	r.job.Threads = r.threads()
 	// On processors without other work the collector spins, and costs a fifth more CPU time.
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(r.job.Threads))
-	total := 0
+	// Where no remark is shown, none can speak for other failures.
+	total, each := 0, r.settings.Quiet || output.Format(r.settings.Output) == output.JSON
+	if !each {
+		r.job.Held = r.shown
+	}
 	r.job.Failed = func(f replay.Failure) {
 		code := f.Code
 		if len(f.Causes) > 0 {
 			code = f.Causes[0].Code
 		}
 		r.failed[code], total = r.failed[code]+f.Rows, total+f.Rows
-		if r.printed++; r.printed <= r.shown {
-			r.printer.Record(f.In, f.Projection)
+		if !f.Repeated || each {
+			r.print(f)
 		}
 	}
 	rowsOnTerminal := r.OutTerminal && slices.ContainsFunc(r.job.Outputs, func(o replay.Output) bool { return o.Path == datafile.Standard })
@@ -378,6 +389,18 @@ func (r *running) execute(ctx context.Context, graph *replay.Graph) error {
 	return &failure.RecordsFailed{Count: total}
 }
 
+func (r *running) print(f replay.Failure) {
+	switch r.printed++; {
+	case r.printed > r.shown:
+	case f.Source == nil:
+		r.printer.Record(f.In, f.Projection)
+	case f.Source.Format == datafile.Arrow || f.Source.Format == datafile.Parquet:
+		r.printer.Row(output.Origin{File: f.Source.Name, Row: f.Line}, f.In, f.Projection)
+	default:
+		r.printer.Row(output.Origin{File: f.Source.Name, Line: f.Line}, f.In, f.Projection)
+	}
+}
+
 // advise tells what helps against the failures that the short form and unsorted files bring.
 func (r *running) advise() {
 	if count := r.failed[failure.CodeLateRow]; count > 0 {
@@ -386,7 +409,7 @@ func (r *running) advise() {
 	if r.failed[failure.CodeMalformedPayload] > 0 && slices.ContainsFunc(r.inputs, (*datafile.Input).MayBeLegacy) {
 		r.printer.Remark("an input is not UTF-8; --encoding windows-1252 reads what Windows calls ANSI")
 	}
-	if r.sampled > 0 && r.failed[failure.CodeUndeclaredField]+r.failed[failure.CodeFieldType] > 0 {
+	if r.sampled > 0 && !r.job.Advised && r.failed[failure.CodeUndeclaredField]+r.failed[failure.CodeFieldType] > 0 {
 		r.printer.Remark(fmt.Sprintf("the schema was inferred from the first %d record(s); --sample N looks at more, and --type, --null and --time-format say how to read a column", r.sampled))
 	}
 }

@@ -93,6 +93,7 @@ func (r *reading) times(given func(flag string) bool) (t datafile.Times, err err
 			return t, misuse("--zone takes the IANA name of a time zone, such as Europe/Berlin or UTC")
 		}
 	}
+	t.Format = r.timeFormat
 	if t.Unit = datafile.Units[r.timeFormat]; given("time-format") && t.Unit == 0 {
 		if t.Pattern, err = instant.CompileReading(r.timeFormat); err != nil {
 			return t, misuse("--time-format takes s, ms, us, ns or a pattern such as '%%d/%%m/%%Y %%H:%%M': %v", err)

@@ -42,6 +42,8 @@ type Column struct {
 	Numbers bool
 	// Codes tells of numbers that would not come back the same from a type, such as 007.
 	Codes bool
+	// Sparse tells that some records of text have no value.
+	Sparse bool
 	// Lifted tells that the name is a path into nested objects.
 	Lifted bool
 	// Largest and Smallest are magnitudes of the numbers that are not 0.
@@ -218,6 +220,14 @@ func (c Column) OrderedAs() (datatype.Kind, bool) {
 	}
 	declared := c.Converted && c.Readings == nil
 	return datatype.KindDatetime, (c.Instants || c.Ambiguous) && !declared
+}
+
+// Untimed tells of instants that an output with types gets as text; empty without any.
+func (c Column) Untimed() string {
+	if kind, _ := c.OrderedAs(); kind != datatype.KindDatetime || !c.Instants || c.Type.Kind != datatype.KindString || c.Converted || c.declared || c.wide {
+		return ""
+	}
+	return signTimesAsText.with(c.Name)
 }
 
 // Figured reports whether the values are texts such as $9, 9% and 9:30, which no type orders by their numbers, and

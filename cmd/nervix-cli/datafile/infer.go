@@ -32,6 +32,8 @@ type Inference struct {
 	Columns []Column
 	// Sampled counts the records of text that were looked at.
 	Sampled int
+	// List is the first member whose value is a list of objects; empty without one.
+	List string
 	tallies []*tally
 	index   map[string]int
 	finder  finder
@@ -66,6 +68,7 @@ func (f *Inference) Sample(in *Input, records int) error {
 	f.converts = f.converts || in.table == nil && len(in.options.nullNumbers) > 0
 	for _, t := range f.tallies {
 		c := t.column()
+		c.Sparse = t.values() < f.Sampled
 		if f.converts && !c.Verbatim && c.Type.Kind <= datatype.KindF64 {
 			if c.Converted = true; c.Readings == nil {
 				c.Readings = []datatype.Type{c.Type}
@@ -213,6 +216,9 @@ func (f *Inference) object(decoder *jsontext.Decoder, at sight) {
 		if f.looksAt(name) {
 			at.in.members[name] = true
 			f.tally(name).json(value, at)
+		}
+		if f.List == "" && value[0] == '[' && bytes.HasPrefix(bytes.TrimSpace(value[1:]), []byte("{")) {
+			f.List = name
 		}
 		f.lift(name, value, at)
 	}

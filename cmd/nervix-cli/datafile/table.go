@@ -150,7 +150,7 @@ func (t *textTable) row(text []byte, ended bool, to []cell) ([]cell, int, error)
 		if t.header == nil {
 			model = "the first one"
 		}
-		err = &failure.MalformedPayload{Format: "CSV", Reason: fmt.Sprintf("the row has %d cells and %s %d", len(cells), model, len(t.names))}
+		err = &failure.MalformedPayload{Format: "CSV", Reason: wrongWidth + fmt.Sprintf("%d cells and %s %d", len(cells), model, len(t.names))}
 	}
 	return cells, size, err
 }

@@ -18,6 +18,8 @@ type Times struct {
 	Pattern *instant.Pattern
 	// Unit is that of numbers; 0 goes by their size.
 	Unit instant.Unit
+	// Format is the text of Pattern or Unit.
+	Format string
 	// Year is that of dates which have none, in a log that of the first line; 0 takes the latest that is not ahead.
 	Year int
 

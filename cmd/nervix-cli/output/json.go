@@ -172,6 +172,8 @@ type errorDocument struct {
 	ExitCode int `json:"exit_code,omitempty"`
 	// In names the file and statement.
 	In string `json:"in,omitempty"`
+	// Origin is that of a row that has failed under run.
+	Origin
 	// Place is where the fault lies in the submitted text, when that is known.
 	Place *placeDocument `json:"place,omitempty"`
 	// Fields are the typed details.

@@ -42,6 +42,10 @@ type Graph struct {
 	reshaping datafile.Reshaping
 	// carried is that of datafile.Table.
 	carried map[string]arrow.DataType
+	// unnamed stands for the steps of a graph that nobody has written; it is empty for others.
+	unnamed string
+	// first is the number of rows after which its inputs need not be read on; 0 for none.
+	first uint64
 	// timing makes the time of each record before this graph sees it; it may be nil.
 	timing *timing
 	// names are those under which the fields of relays are written, where they are others.

@@ -157,7 +157,7 @@ var edgeFunctions = strings.Fields("like ilike starts_with ends_with count_disti
 func (d *Drawn) notePadding(columns ...int) {
 	for _, at := range columns {
 		if column := &d.short.columns[at]; column.Padded() != "" && d.input.schema[at].Type.Kind == datatype.KindString {
-			d.remark("blanks around a text of '%s' make it another value: %s; trim(%[1]s) removes them (--by needs that in an earlier run), and --type %[1]s=STRING confirms them",
+			d.remark("blanks around a text of '%s' make it another value: %s; trim(%[1]s) removes them, and --type %[1]s=STRING confirms them",
 				column.field, column.Padded())
 		}
 	}

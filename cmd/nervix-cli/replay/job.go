@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"strings"
 
@@ -38,6 +39,10 @@ type Job struct {
 	LeakSensitive, Formulas bool
 	// Failed gets each record or row that no policy takes.
 	Failed func(Failure)
+	// Held is the most failures of an input that wait until it is known whether they are Repeated.
+	Held int
+	// Advised tells after a run that a remark has named a remedy for its failures.
+	Advised bool
 	// Remark gets what people should know about the result.
 	Remark func(string)
 }
@@ -53,36 +58,16 @@ type Input struct {
 // Output names a relay or an emitter, and its file.
 type Output struct{ Name, Path string }
 
-// Failure is that of a record or a row.
-type Failure struct {
-	// In names a file or a node.
-	In string
-	// Rows is the number of rows that it stands for.
-	Rows int
-	failure.Projection
-}
-
-// FailureOf describes what a node has reported.
-func FailureOf(event report.Event) Failure {
-	projection := failure.Projection{Code: failure.Code(event.Code), Class: failure.ClassRow, Message: event.Message, Place: failure.AtSpan(-1, -1)}
-	return Failure{In: report.Name(event.Node), Rows: max(1, event.Rows), Projection: projection}
-}
-
-// tell passes on what a step reports. A caution fails no row.
-func (j *Job) tell(event report.Event) {
-	if event.Kind == report.Caution {
-		j.Remark(report.Name(event.Node) + ": " + event.Message)
-	} else {
-		j.Failed(FailureOf(event))
-	}
-}
-
 // running is a job under way.
 type running struct {
 	*Job
 	plan    *Plan
 	config  offline.Config
 	outputs []*datafile.Output
+	// sources has one for each feed.
+	sources []*source
+	// written counts the rows of a graph that ends with its first ones.
+	written uint64
 	// ends release what the feeds hold.
 	ends []func()
 	// unwritten counts the rows of the ends that no output names, by their labels.
@@ -101,10 +86,14 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 	}
 	r.plan.threads = datafile.NewThreads(j.Threads)
 	r.config = offline.Config{
-		Content: r.plan.Content, Secrets: r.plan.Secrets, Guests: r.plan.Guests, Start: j.Start, Report: j.tell,
+		Content: r.plan.Content, Secrets: r.plan.Secrets, Guests: r.plan.Guests, Start: j.Start, Report: r.tell,
 		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{}, Askers: r.plan.Askers(),
 	}
 	defer func() {
+		for _, s := range r.sources {
+			s.settle(r.lastLine(s))
+			j.Advised = s.conclude() || j.Advised
+		}
 		for _, out := range r.outputs {
 			out.Abandon()
 		}
@@ -173,27 +162,53 @@ func (r *running) feeds(ctx context.Context) (feeds []offline.Feed, err error) {
 			if err != nil {
 				return nil, err
 			}
+			from := &source{job: r, in: in, converted: converted}
+			r.sources = append(r.sources, from)
 			if timing := r.plan.graph.timing; timing != nil {
 				var end func()
-				if cut, end, err = timing.apply(ctx, cut, r.Start); err != nil {
+				if cut, end, err = timing.apply(ctx, cut, r.Start, from); err != nil {
 					return nil, err
 				}
 				r.ends = append(r.ends, end)
 			}
-			feeds = append(feeds, entry.Feed(r.flushing(cut), func(err error) {
-				if converted {
-					err = ofTable(err, in.Format)
-				}
-				r.Failed(Failure{In: in.Name, Rows: 1, Projection: failure.Project(err)[0]})
-			}))
+			feed := entry.Feed(r.flushing(cut, from), from.refuse)
+			feed.Decoded = func(rows int) { from.records += rows }
+			feeds = append(feeds, feed)
 		}
 	}
 	return feeds, nil
 }
 
-// flushing hands on what is written before each read, which may wait for long.
-func (r *running) flushing(cut datafile.Cutter) datafile.Cutter {
+// enough reports whether a graph that ends with its first rows has written them.
+func (r *running) enough() bool { return r.plan.graph.first > 0 && r.written >= r.plan.graph.first }
+
+// lastLine returns that up to which the failures of a source count.
+func (r *running) lastLine(s *source) int64 {
+	if r.enough() {
+		return s.written
+	}
+	return math.MaxInt64
+}
+
+// countFirst notes the rows of a graph that ends with its first ones.
+func (r *running) countFirst(b *batch.Batch) error {
+	r.written += uint64(b.Rows)
+	for row := range b.Rows {
+		feed, line := offline.Locate(b.Origins.At(row))
+		r.sources[feed].written = line
+	}
+	return nil
+}
+
+// flushing hands on what is written and what has failed before each read, which may wait for long. It reads no more than is needed.
+func (r *running) flushing(cut datafile.Cutter, from *source) datafile.Cutter {
 	return func() (datafile.Piece, error) {
+		if r.enough() {
+			return datafile.Piece{}, io.EOF
+		}
+		if from.settle(math.MaxInt64); !from.in.Regular() && !from.alike() {
+			from.release(false)
+		}
 		for _, out := range r.outputs {
 			if err := out.Flush(); err != nil {
 				return datafile.Piece{}, err
@@ -221,6 +236,9 @@ func (r *running) openOutputs() error {
 		if err != nil {
 			return err
 		}
+	}
+	if r.plan.graph.first > 0 {
+		r.config.Relays["result"] = both(r.config.Relays["result"], r.countFirst)
 	}
 	for _, end := range r.plan.Ends() {
 		count := new(int)

@@ -18,9 +18,10 @@ import (
 	"nervix/generated/revision"
 )
 
-// Short is a graph of one junction, or of one window processor, that flags describe.
+// Short is a graph of junctions, or around one window processor, that flags describe.
 type Short struct {
-	Where string
+	// Where tests the records of the input, and Having the rows that would be written.
+	Where, Having string
 	// Set holds lists of assignments, such as "a = 1, b = upper(b)".
 	Set []string
 	// Fields are those that a junction writes, in this order; empty writes all.
@@ -31,9 +32,9 @@ type Short struct {
 	Calendar string
 	// UntilEnd stands in place of Lateness: every window waits for the end of the input.
 	UntilEnd bool
-	// By are the grouped fields. Without Window they, or an aggregate in Set, give totals.
+	// By are the grouped fields or expressions, which may be cut at their commas. Without Window they, or an aggregate in Set, give totals.
 	By []string
-	// Order lists the keys by which the rows of a window are sorted, such as "n DESC, host". Limit is 0 for all rows.
+	// Order lists the keys by which the rows of a window, or else all rows, are sorted, such as "n DESC, host". Limit is 0 for all rows.
 	Order string
 	Limit uint64
 	// Time names the field of the event time, or a date and a time of day with a comma between them. Windows take the
@@ -53,6 +54,8 @@ type Short struct {
 	loose bool
 	// timing is the expression of Set that makes the field Time; empty if the input has it.
 	timing string
+	// computed are the assignments that make the fields of By which the input lacks.
+	computed []computedKey
 	// totals tells that Set has an aggregate, although there is no Window.
 	totals bool
 }
@@ -119,6 +122,7 @@ func (s Short) Draw(columns []datafile.Column) (*Drawn, error) {
 	flags := s.texts()
 	attempt := func(s Short) (*Drawn, error) {
 		s.takeTiming()
+		s.takeKeys()
 		search := readings{short: s, columns: columns, seen: map[string]bool{}}
 		return search.from(make([]byte, len(columns)))
 	}
@@ -151,7 +155,7 @@ func (s Short) draw() (*Drawn, error) {
 			d.reshaping.Lifted = append(d.reshaping.Lifted, column.Name)
 		}
 	}
-	s.Where, s.Order, s.Set = d.input.flatten(s.Where), d.input.flatten(s.Order), slices.Clone(s.Set)
+	s.Where, s.Having, s.Order, s.Set = d.input.flatten(s.Where), d.input.flatten(s.Having), d.input.flatten(s.Order), slices.Clone(s.Set)
 	for i := range s.Set {
 		s.Set[i] = d.input.flatten(s.Set[i])
 	}
@@ -259,6 +263,9 @@ func (d *Drawn) Lean(columns []datafile.Column) (*Drawn, error) {
 		if carried {
 			originals = append(originals, column.writtenAs(carrier, i))
 		}
+		if s.Stored && !s.Aggregates() && column.Type.Kind == datatype.KindString && (!selects || d.Reads(column.Name)) && !slices.Contains(assigned, column.field) {
+			d.remark("%s", columns[i].Untimed())
+		}
 		d.remark("%s", column.Shortened())
 		s.columns = append(s.columns, column)
 	}
@@ -324,6 +331,11 @@ func (d *Drawn) Graph() (*Graph, []check.Finding) {
 		if column.Carries != nil {
 			graph.carried[column.field], graph.reshaping.Carried = column.Carries, append(graph.reshaping.Carried, column.Name)
 		}
+	}
+	if graph.unnamed = "a row"; d.short.Aggregates() {
+		graph.unnamed = "a group"
+	} else if strings.TrimSpace(d.short.Order) == "" {
+		graph.first = d.short.Limit
 	}
 	if d.short.timing != "" {
 		if graph.timing, findings = d.timingGraph(); graph.timing == nil {

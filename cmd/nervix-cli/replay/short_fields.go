@@ -25,7 +25,7 @@ const longestName = 120
 var textOrPath = regexp.MustCompile(`'[^']*'|"[^"]*"|(?s:\$\w*\$.*?\$\w*\$)|\d\w*|[\pL_][\pL\pN\pM_]*(?:\.[\pL_][\pL\pN\pM_]*)*|` + "`[^`]+`")
 
 func (s *Short) texts() []string {
-	return slices.Concat(s.Set, s.By, s.Fields, []string{s.Where, s.Time})
+	return slices.Concat(s.Set, s.By, s.Fields, []string{s.Where, s.Having, s.Order, s.Time})
 }
 
 // Paths lists the dotted names of the flags, which may lead into nested objects.

@@ -2,6 +2,7 @@ package replay
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/controlplane/registry/typing"
 	clauses "nervix/generated/clause"
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 )
 
@@ -17,7 +19,10 @@ import (
 func (s *Short) ingestor(d *Drawn) (string, error) {
 	route := "INTO records"
 	if strings.TrimSpace(s.Where) != "" {
-		text, _, err := newRoute(d, clauses.RouteSet).check("--where", s.Where, clauses.IngestorWhere, typing.Predicate)
+		text, _, err := newRoute(d).check("--where", s.Where, clauses.IngestorWhere, typing.Predicate)
+		if mistake, is := errors.AsType[*Mistake](err); is && s.readsResult(mistake) {
+			d.remark("--where tests the records of the input; --having tests the rows that are written, with the fields of --set and aggregates")
+		}
 		if err != nil {
 			return "", err
 		}
@@ -26,13 +31,35 @@ func (s *Short) ingestor(d *Drawn) (string, error) {
 	return d.input.ingestor("", route), nil
 }
 
+// readsResult reports whether --where is refused for what only --having can read.
+func (s *Short) readsResult(mistake *Mistake) bool {
+	unknown, is := mistake.Err.(*failure.UnknownIdentifier)
+	if !is {
+		return len(aggregatesOf(mistake.Text)) > 0
+	}
+	assigned := unknown.Name == "count" && s.Aggregates() || slices.ContainsFunc(s.computed, func(k computedKey) bool { return strings.EqualFold(k.name, unknown.Name) })
+	for _, list := range s.Set {
+		for list != "" {
+			var name string
+			name, _, list = cutAssignment(list)
+			assigned = assigned || strings.EqualFold(name, unknown.Name)
+		}
+	}
+	return assigned
+}
+
 func (s *Short) junction(d *Drawn) (string, error) {
-	route := newRoute(d, clauses.RouteSet)
+	route := newRoute(d)
 	if err := route.assignAll(s.Set); err != nil {
 		return "", err
 	}
-	if s.Order != "" {
-		return "", usage("--order sorts the results of --by, of --window or of aggregates in --set")
+	having, err := route.having(s.Having)
+	if err != nil {
+		return "", err
+	}
+	selection, err := route.ranking(s.Order, s.Limit)
+	if err != nil {
+		return "", err
 	}
 	all := intake{wire: d.input.wire, former: d.input.former}
 	for i, field := range route.Fields() {
@@ -45,9 +72,17 @@ func (s *Short) junction(d *Drawn) (string, error) {
 	if len(route.assignments) > 0 {
 		construction = " INHERIT ALL" + clause("SET", route.assignments)
 	}
+	construction += having
+	nodes, from := junction("rewritten", "records", construction), "rewritten"+selection
+	if construction == "" && selection != "" {
+		nodes, from = "", "records"+selection
+	}
 	aside := func(c inferred) bool { return c.Lifted || strings.HasPrefix(c.Name, datafile.Original) }
 	if len(s.Fields) == 0 && !slices.ContainsFunc(s.columns, aside) {
-		return junction("result", "records", construction), nil
+		if selection == "" {
+			return junction("result", "records", construction), nil
+		}
+		return nodes + junction("result", from, ""), nil
 	}
 	if len(s.Fields) == 0 {
 		for i, field := range all.schema {
@@ -69,7 +104,7 @@ func (s *Short) junction(d *Drawn) (string, error) {
 			names = append(names, name)
 		}
 	}
-	return junction("rewritten", "records", construction) + junction("result", "rewritten", clause("INHERIT", names)), nil
+	return nodes + junction("result", from, clause("INHERIT", names)), nil
 }
 
 func clause(word string, parts []string) string {
@@ -95,6 +130,13 @@ func (s *Short) windows(d *Drawn) (string, error) {
 		}
 		d.remark("the windows begin by the clocks of UTC, and not by those of %s; %s", zone.Name(), advice)
 	}
+	if week := 7 * 24 * time.Hour; s.Window > 0 && cmp.Or(s.Step, s.Window)%week == 0 {
+		d.remark("the windows begin on Thursdays, because 1970 did; --window week begins on Mondays")
+	}
+	keyed, err := s.keyed(d)
+	if err != nil {
+		return "", err
+	}
 	extent := "ALL"
 	var sets, groups []string
 	if s.Windowed() {
@@ -105,19 +147,25 @@ func (s *Short) windows(d *Drawn) (string, error) {
 		extent, sets = s.width()+" LATENESS "+lateness, []string{"window_start = window_start()"}
 	}
 	for _, name := range s.By {
-		at, err := d.input.field("--by", name)
-		if err != nil {
+		if own := strings.ToLower(d.input.flatten(strings.TrimSpace(name))); slices.Contains(keyed.assigned, own) {
+			name = own
+		} else if at, err := d.input.field("--by", name); err != nil {
 			return "", err
+		} else {
+			d.notePadding(at)
+			name = d.input.schema[at].Name
 		}
-		d.notePadding(at)
-		name = d.input.schema[at].Name
 		groups, sets = append(groups, name), append(sets, fmt.Sprintf("%[1]s = branch.%[1]s", name))
 	}
 	if sets = append(sets, s.Set...); len(s.Set) == 0 {
 		sets = append(sets, "count = count(*)")
 	}
-	route := newRoute(d, clauses.WindowSet, groups...)
+	route := keyed.window(groups)
 	if err := route.assignAll(sets); err != nil {
+		return "", err
+	}
+	having, err := route.having(s.Having)
+	if err != nil {
 		return "", err
 	}
 	ranking, err := route.ranking(s.Order, s.Limit)
@@ -133,7 +181,20 @@ func (s *Short) windows(d *Drawn) (string, error) {
 	if len(groups) > 0 {
 		extent += " GROUP BY " + strings.Join(groups, ", ")
 	}
-	return fmt.Sprintf("CREATE WINDOW PROCESSOR result FROM records WIDTH %s INTO result%s%s;\n", extent, clause("SET", route.assignments), ranking), nil
+	before, from, into, after := "", "records", "result", ""
+	if len(keyed.assignments) > 0 {
+		before, from = junction("keyed", from, " INHERIT ALL"+clause("SET", keyed.assignments)), "keyed"
+	}
+	// A route has no LIMIT without ORDER BY, and writes all that it assigns.
+	limit := ""
+	if strings.TrimSpace(s.Order) == "" {
+		limit, ranking = ranking, ""
+	}
+	if limit != "" || route.hidden != nil {
+		into, after = "grouped", junction("result", "grouped"+limit, clause("INHERIT", route.assigned[:len(route.assigned)-len(route.hidden)]))
+	}
+	window := fmt.Sprintf("CREATE WINDOW PROCESSOR %[1]s FROM %[2]s WIDTH %[3]s INTO %[1]s%[4]s;\n", into, from, extent, clause("SET", route.assignments)+having+ranking)
+	return before + window + after, nil
 }
 
 // width writes the windows of time as they stand behind WIDTH.

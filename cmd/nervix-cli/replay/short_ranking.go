@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/registry/typing"
+	"nervix/controlplane/registry/violation"
 	clauses "nervix/generated/clause"
 	"nervix/generated/failure"
 	"nervix/generated/function"
@@ -57,11 +58,13 @@ func (s *route) ranking(order string, limit uint64) (string, error) {
 	for rest := order; strings.TrimSpace(rest) != ""; {
 		var key string
 		key, rest = cutKey(rest)
-		value, _, err := s.check("--order", direction.ReplaceAllString(key, ""), clauses.RankingKey, typing.Check)
+		value, err := s.finished("--order", direction.ReplaceAllString(key, ""), clauses.RankingKey, typing.Check)
 		if err != nil {
 			return "", err
 		}
-		s.noteTexts(s.passedOn(value))
+		if s.noteTexts(s.passedOn(value)); s.set == clauses.RouteSet { // the next junction sorts its input
+			value = textOrPath.ReplaceAllStringFunc(value, func(found string) string { return strings.TrimPrefix(found, "output.") })
+		}
 		keys = append(keys, value+strings.ToUpper(direction.FindString(key)))
 	}
 	if limit == 0 {
@@ -70,10 +73,58 @@ func (s *route) ranking(order string, limit uint64) (string, error) {
 	return fmt.Sprintf("%s LIMIT %d", clause("ORDER BY", keys), limit), nil
 }
 
+// having returns the clause of --having.
+func (s *route) having(text string) (string, error) {
+	if strings.TrimSpace(text) == "" {
+		return "", nil
+	}
+	where := clauses.RouteWhere
+	if s.set == clauses.WindowSet {
+		where = clauses.WindowWhere
+	}
+	condition, err := s.finished("--having", text, where, typing.Predicate)
+	return clause("WHERE", []string{condition}), err
+}
+
+// finished checks an expression over the finished row. That can have no aggregate, so each becomes a hidden field.
+func (s *route) finished(flag, text string, clause *clauses.Clause, check checker) (_ string, err error) {
+	e, _, _ := grammar.ParseExpr(text)
+	var calls []string
+	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
+		call, is := part.(*model.Call)
+		if err != nil || !is || !s.aggregates(call, clause) {
+			return err == nil
+		}
+		name := fmt.Sprintf("__0_aggregate_%d", len(s.hidden)+1)
+		err = s.assign(flag, name, grammar.RenderExpr(call))
+		s.spelled, s.hidden, calls = append(s.spelled, name), append(s.hidden, name), append(calls, name+"()", name)
+		*call = model.Call{Function: name}
+		return false
+	})
+	if err != nil {
+		return "", err
+	}
+	if calls != nil {
+		text = strings.NewReplacer(calls...).Replace(grammar.RenderExpr(e))
+	}
+	text, _, err = s.check(flag, text, clause, check)
+	return text, err
+}
+
+// aggregates reports whether a call is an aggregate of a window, and no function of a list in the finished row.
+func (s *route) aggregates(call *model.Call, clause *clauses.Clause) bool {
+	if _, is := function.LookupAggregate(call.Function); !is || s.set != clauses.WindowSet {
+		return false
+	}
+	plain := model.CloneExpression(call)
+	readOutput(plain)
+	return typing.Check(new(violation.Report), s.Environment(clause), "", plain) == nil
+}
+
 // passedOn returns the input that a key of --order has as it is, by a group or by an aggregate that chooses a row.
 func (s *route) passedOn(key string) []model.Expression {
 	name := strings.TrimPrefix(key, "output.")
-	if slices.Contains(s.groups, name) {
+	if slices.Contains(s.groups, name) || s.set == clauses.RouteSet && !slices.Contains(s.assigned, name) {
 		return []model.Expression{&model.FieldReference{Scope: model.ScopeInput, Field: name}}
 	}
 	if at := slices.Index(s.assigned, name); at >= 0 {
@@ -85,7 +136,7 @@ func (s *route) passedOn(key string) []model.Expression {
 	return nil
 }
 
-// readOutput gives the bare names in a key of --order their scope.
+// readOutput gives the bare names in --order and --having their scope.
 func readOutput(key model.Expression) {
 	for _, name := range fieldsOf(key) {
 		if name.Scope == model.ScopeBare {

@@ -27,6 +27,8 @@ type route struct {
 	input  []revision.Field
 	// assigned are the names that have got a value, and assignments the texts.
 	assigned, assignments []string
+	// hidden are the last of them, which only --having and --order read.
+	hidden []string
 	// spelled are the assigned names as they were typed.
 	spelled []string
 	// guessed holds, for each assigned name, the guessed integers that its value is made of.
@@ -36,19 +38,23 @@ type route struct {
 	drawn *Drawn
 }
 
-// newRoute begins the route of a junction for RouteSet, and that of a window processor for WindowSet.
-func newRoute(d *Drawn, set *clauses.Clause, groups ...string) *route {
-	s := &route{set: set, groups: groups, input: d.input.schema, guessed: map[string][]string{}, keys: map[*model.FieldReference]bool{}, drawn: d}
+// newRoute begins the route of a junction.
+func newRoute(d *Drawn) *route {
+	s := &route{set: clauses.RouteSet, input: d.input.schema, guessed: map[string][]string{}, keys: map[*model.FieldReference]bool{}, drawn: d}
 	fields := make([]typing.Field, len(s.input))
 	for i, field := range s.input {
 		fields[i] = typing.Field{Name: field.Name, Facts: typing.Facts{Type: field.Type, Nullable: field.Nullable}}
 	}
-	if input := typing.NewShape("the input", fields); set == clauses.WindowSet {
-		s.Derivation = contract.DeriveWindows("result", input, groups, noLibrary{})
-	} else {
-		s.Derivation = contract.DeriveRows("result", input, noLibrary{})
-	}
+	s.Derivation = contract.DeriveRows("result", typing.NewShape("the input", fields), noLibrary{})
 	return s
+}
+
+// window begins the route of a window processor that reads the rows of this one.
+func (s *route) window(groups []string) *route {
+	next := newRoute(s.drawn)
+	next.set, next.groups = clauses.WindowSet, groups
+	next.Derivation = contract.DeriveWindows("result", typing.NewShape("the input", s.Fields()), groups, noLibrary{})
+	return next
 }
 
 type noLibrary struct{}
@@ -74,12 +80,12 @@ type checker func(*violation.Report, *typing.Environment, string, model.Expressi
 func (s *route) check(flag, text string, clause *clauses.Clause, check checker) (string, typing.Expression, error) {
 	expression, spans, err := grammar.ParseExpr(text)
 	if err != nil {
-		return "", nil, &Mistake{flag, text, err}
+		return "", nil, &Mistake{flag, text, unknownPath(text, err)}
 	}
-	if model.WalkExpression("", expression, s.respell); clause != clauses.RankingKey {
-		s.Qualify(expression)
-	} else {
+	if model.WalkExpression("", expression, s.respell); flag == "--order" || flag == "--having" {
 		readOutput(expression)
+	} else {
+		s.Qualify(expression)
 	}
 	if err := s.judgeQuotes(flag, text, expression); err != nil {
 		return "", nil, err
@@ -102,10 +108,41 @@ func (s *route) check(flag, text string, clause *clauses.Clause, check checker) 
 		return "", nil, usage("%s calls what only a graph can declare", flag)
 	}
 	if clause == clauses.WindowSet {
+		s.noteSums(expression)
 		model.WalkExpression("", expression, sumFromZero)
 		typed = cmp.Or(check(&report, env, "", expression), typed)
 	}
 	return grammar.RenderExpr(expression), typed, nil
+}
+
+// unknownPath explains the syntax error at a path that leads to no value of the first records.
+func unknownPath(text string, err error) error {
+	at := failure.Project(err)[0].Place.Start
+	for _, span := range textOrPath.FindAllStringIndex(text, -1) {
+		if span[0] < at && at < span[1] && text[at] == '.' {
+			return &failure.UnknownIdentifier{Name: text[span[0]:span[1]], Place: failure.AtSpan(span[0], span[1])}
+		}
+	}
+	return err
+}
+
+// noteSums tells of the columns whose sums sumFromZero may change.
+func (s *route) noteSums(e model.Expression) {
+	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
+		call, is := part.(*model.Call)
+		if !is || call.Function != "sum" || len(call.Arguments) != 1 {
+			return true
+		}
+		if _, bare := call.Arguments[0].(*model.FieldReference); !bare {
+			return true
+		}
+		for _, at := range s.columnsOf(call.Arguments) {
+			if column := &s.drawn.short.columns[at]; column.Sparse && (len(s.groups) > 0 || s.drawn.short.Windowed() || column.Undecided()) {
+				s.drawn.remark("the sum of a group whose '%s' is always null is 0 here, and null in SQL; sum(coalesce(%[1]s, 0)) confirms that", column.field)
+			}
+		}
+		return true
+	})
 }
 
 // ungrouped explains a field of the input that stands outside of an aggregate. Without groups, a window knows no such name.
@@ -157,7 +194,7 @@ func (s *route) assignAll(lists []string) error {
 			if name == "" {
 				return &Mistake{"--set", text, &failure.UsageError{Reason: "--set takes assignments, such as 'total = price * 2'"}}
 			}
-			if err := s.assign(strings.ToLower(name), value); err != nil {
+			if err := s.assign("--set", strings.ToLower(name), value); err != nil {
 				return err
 			}
 			s.spelled = append(s.spelled, name)
@@ -189,11 +226,11 @@ func cutValue(text string) (value, rest string) {
 	return text, ""
 }
 
-func (s *route) assign(name, value string) error {
+func (s *route) assign(flag, name, value string) error {
 	if !isField(name) {
-		return usage("--set cannot name a field '%s', which is a word of NSPL", name)
+		return usage("%s cannot name a field '%s', which is a word of NSPL", flag, name)
 	}
-	qualified, typed, err := s.check("--set", value, s.set, typing.Check)
+	qualified, typed, err := s.check(flag, value, s.set, typing.Check)
 	if err != nil {
 		return err
 	}

@@ -42,7 +42,7 @@ func (s *Short) timeColumns(d *Drawn) (at, clock int, err error) {
 			clock, err = d.input.field("--time", rest)
 		}
 		return at, clock, err
-	case !s.Windowed() && !(s.Aggregates() && slices.ContainsFunc(s.Set, byTime)):
+	case !s.Windowed() && !(s.Aggregates() && (slices.ContainsFunc(s.Set, byTime) || byTime("_ = "+s.Having))):
 		return -1, -1, nil
 	}
 	var found, clocks []int
@@ -107,7 +107,7 @@ func (s *Short) ambiguous(column *inferred) error {
 		return usage("the values of '%s' are no times: %s, which no calendar or clock shows, or which has other text behind it; "+
 			"--time-format names their spelling, and --time t --set 't = parse_time(…)' computes a time", column.field, place)
 	}
-	return usage("the dates of '%s' do not tell day, month and year apart; --time-format names their spelling, such as '%%d/%%m/%%Y %%H:%%M' or '%%m/%%d/%%y'", column.field)
+	return usage("the dates of '%s' do not tell day, month and year apart; --time-format names their spelling, such as '%%d/%%m/%%Y' or '%%m/%%d/%%y %%H:%%M'", column.field)
 }
 
 // clockDigits tells by the largest number of a column how many digits its times of day have; 0 if they are no numbers.

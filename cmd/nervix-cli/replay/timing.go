@@ -13,11 +13,11 @@ import (
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/controlplane/check"
 	"nervix/controlplane/registry/typing"
-	clauses "nervix/generated/clause"
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/runtime/batch"
 	"nervix/runtime/codec/file"
+	"nervix/runtime/connector"
 	"nervix/runtime/execution/offline"
 	"nervix/runtime/report"
 	"nervix/runtime/text/instant"
@@ -66,8 +66,8 @@ func (s *Short) checkTiming(d *Drawn) error {
 	if s.timing == "" {
 		return nil
 	}
-	route := newRoute(d, clauses.RouteSet)
-	if err := route.assign(s.Time, s.timing); err != nil {
+	route := newRoute(d)
+	if err := route.assign("--set", s.Time, s.timing); err != nil {
 		return err
 	}
 	if !slices.ContainsFunc(route.Fields(), func(f typing.Field) bool { return f.Name == s.Time && f.Type.Kind == datatype.KindDatetime }) {
@@ -98,9 +98,9 @@ func (d *Drawn) timingGraph() (*timing, []check.Finding) {
 	return made, nil
 }
 
-// apply gives the records of a cutter their times. One for which the expression fails gets none, so that its ingestor
-// names its line. end releases the graph.
-func (t *timing) apply(ctx context.Context, cut datafile.Cutter, start int64) (_ datafile.Cutter, end func(), _ error) {
+// apply gives the records of a cutter their times. One for which the expression fails is left out, and one for which it
+// gives null gets none, so that its ingestor refuses it. end releases the graph.
+func (t *timing) apply(ctx context.Context, cut datafile.Cutter, start int64, from *source) (_ datafile.Cutter, end func(), _ error) {
 	plan, err := t.graph.Plan(Selection{Inputs: []string{""}})
 	if err != nil {
 		return nil, nil, err
@@ -118,8 +118,15 @@ func (t *timing) apply(ctx context.Context, cut datafile.Cutter, start int64) (_
 		}
 		return nil
 	}
+	fail := func(event report.Event) {
+		if _, number := offline.Locate(event.Origin); number > 0 && piece.Piece.Starts != nil {
+			piece.Records[number-1] = nil
+			from.records++
+			from.failRow(FailureOf(event), int64(piece.Piece.Starts[number-1].Lines)+1)
+		}
+	}
 	replay, err := offline.NewReplay(ctx, plan.Revision, offline.Config{
-		Start: start, Report: func(report.Event) {}, Relays: map[string]func(*batch.Batch) error{"result": take},
+		Start: start, Report: fail, Relays: map[string]func(*batch.Batch) error{"result": take},
 	})
 	if err != nil {
 		return nil, nil, err
@@ -129,17 +136,33 @@ func (t *timing) apply(ctx context.Context, cut datafile.Cutter, start int64) (_
 			return piece, err
 		}
 		piece.Payloads, numbered, dated = piece.Single(), numbered[:0], dated[:0]
-		records := make([][]byte, len(piece.Records))
+		records, numbers := make([][]byte, len(piece.Records)), make([]connector.Start, len(piece.Records))
 		for i, record := range piece.Records {
 			from := len(numbered)
 			member = strconv.AppendInt(append(member[:0], `"`+rowField+`":`...), int64(i), 10)
 			numbered = datafile.AppendWith(numbered, record, member)
-			records[i] = slices.Clip(numbered[from:])
+			records[i], numbers[i].Lines = slices.Clip(numbered[from:]), i
 		}
-		if err := replay.Play(ctx, []offline.Feed{plan.Entries("")[0].Feed(file.Records(records, nil), func(error) {})}); err != nil {
+		if err := replay.Play(ctx, []offline.Feed{plan.Entries("")[0].Feed(file.Records(records, numbers), func(error) {})}); err != nil {
 			return piece, err
 		}
 		now, _ := replay.Now()
-		return piece, replay.Advance(ctx, now+int64(time.Second)) // the routes flush
+		err = replay.Advance(ctx, now+int64(time.Second)) // the routes flush
+		return withoutFailed(piece), err
 	}, replay.Close, nil
+}
+
+// withoutFailed leaves out the records that are nil.
+func withoutFailed(piece datafile.Piece) datafile.Piece {
+	if !slices.ContainsFunc(piece.Records, func(record []byte) bool { return record == nil }) {
+		return piece
+	}
+	var kept file.Collector
+	for i, record := range piece.Records {
+		if record != nil {
+			kept.Add(record, piece.Piece.Starts[i])
+		}
+	}
+	piece.Payloads = kept.Piece(false).Payloads
+	return piece
 }

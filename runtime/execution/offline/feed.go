@@ -30,6 +30,8 @@ type Feed struct {
 	Next func() (payloads connector.Payloads, idle bool, err error)
 	// Refused gets the records that do not decode, where the ingestor would log them.
 	Refused func(error)
+	// Decoded is told the number of rows of each part; it may be nil.
+	Decoded func(rows int)
 }
 
 // lineBits are those of an origin that hold its line. The others number its feed.
@@ -201,6 +203,9 @@ func (c *cursor) decode(ctx context.Context) bool {
 				p := &part{Records: records}
 				if c.Time != nil {
 					p.times = records.Column(*c.Time).(*array.Timestamp)
+				}
+				if c.Decoded != nil {
+					c.Decoded(p.Rows())
 				}
 				c.parts = append(c.parts, p)
 				return true
