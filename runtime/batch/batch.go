@@ -18,10 +18,10 @@ type Batch struct {
 	Low, High []int64
 	// Marks hold for each row the watermark of its partition when it was read, which makes lateness independent of
 	// batches. A row without a time of its own has watermark.Undated. They are nil unless ALIGNED windows lie downstream.
-	Marks []int64
+	Marks   []int64
 	Origins Origins
-	Acks  ack.Set
-	Keys  Keys
+	Acks    ack.Set
+	Keys    Keys
 	// Size is the logical size of the columns in bytes, 0 until somebody publishes the
 	// batch; the columns do not change afterwards.
 	Size int64

@@ -35,9 +35,9 @@ type FailedRow struct {
 	Index     int32 // -1 for none
 	Fields    []string
 	// Text quotes the expression that has failed, if one has.
-	Text string
-	Cause     error
-	Share     ack.Share
+	Text  string
+	Cause error
+	Share ack.Share
 	// Final tells that the row would fail on every delivery, whatever the class of its cause.
 	Final bool
 }

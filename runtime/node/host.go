@@ -145,7 +145,9 @@ func (h *Host) restrict(filter *program.Filter, r *operator.Rows) bool {
 		h.FailAll(r, err)
 		return false
 	}
-	r.Restrict(&result, func(failed *program.RowError, share ack.Share) { h.logRow(failed, share, r.Origins.At(int(failed.Row))) })
+	r.Restrict(&result, func(failed *program.RowError, share ack.Share) {
+		h.logRow(failed, share, r.Origins.At(int(failed.Row)))
+	})
 	return r.Count() > 0
 }
 

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -20,9 +21,11 @@ func TestTheWheelInstallsAndItsExampleRuns(t *testing.T) {
 	if python == "" {
 		t.Skip("make python installs the wheel")
 	}
+	dist := t.TempDir()
+	require.NoError(t, run([]string{"-root", "../..", "-version", version, "-libraries", "-dist", dist}, io.Discard))
 	command := exec.Command(python, "-B", "-m", "pytest", "-q", "tests/installed.py")
 	command.Dir = "../python"
-	command.Env = append(os.Environ(), "WHEEL="+filepath.Join(packed(t, "darwin/arm64"), "nervix-"+version+"-py3-none-any.whl"))
+	command.Env = append(os.Environ(), "WHEEL="+filepath.Join(dist, "nervix-"+version+"-py3-none-any.whl"))
 	output, err := command.CombinedOutput()
 	require.NoError(t, err, string(output))
 }

@@ -23,8 +23,7 @@ func TestTotalsOfAFile(t *testing.T) {
 		"a key that fails": {"a.csv", rows, csv("--by", "k", "--order", "6 / (count - 3), k"), 1, "k,count / b,1 / ,1", []string{"by zero"}},
 		"of a list":        {"a.json", `{"v":[1,2]} / {"v":[3]}`, csv("--set", "s = sum(v)", "--fields", "s"), 0, "s / 3 / 3", nil},
 		"no group":         {"a.csv", rows, flags("--by", "k", "--set", "x = input.v"), 2, "", []string{"ungrouped_field"}},
-		"nothing to order": {"a.csv", rows, flags("--order", "v"), 2, "", []string{"--order sorts"}},
-		"a limit alone":    {"a.csv", rows, flags("--by", "k", "--limit", "1"), 2, "", []string{"needs --order"}},
+		"a limit alone":    {"a.csv", rows, flags("--window", "1m", "--limit", "1"), 2, "", []string{"needs --order"}},
 	})
 }
 

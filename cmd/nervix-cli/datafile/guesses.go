@@ -77,7 +77,7 @@ var (
 	signPandasPeriod    = guess{"'%s' has the type %s of pandas, which is read as the number of such periods since 1970", ""}
 
 	// Times
-	signTimesAsText = guess{"the times of '%s' are written as text", "--type '%[1]s=DATETIME' writes timestamps, and --type '%[1]s=STRING' confirms the text"}
+	signTimesAsText       = guess{"the times of '%s' are written as text", "--type '%[1]s=DATETIME' writes timestamps, and --type '%[1]s=STRING' confirms the text"}
 	signWideInstants      = guess{"'%s' is written in microseconds, because %s", ""}
 	signWideInstantsInUse = guess{"'%s' is read as DATETIME, which holds the years 1678 to 2261, but %s", "--type '%[1]s=STRING' compares the texts"}
 	signTimesTwice        = guess{"it has times that the clocks of their zone show twice, and all are read as the earlier ones", "only an offset, or an abbreviation such as CET, tells them apart"}

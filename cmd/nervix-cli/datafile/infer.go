@@ -33,7 +33,7 @@ type Inference struct {
 	// Sampled counts the records of text that were looked at.
 	Sampled int
 	// List is the first member whose value is a list of objects; empty without one.
-	List string
+	List    string
 	tallies []*tally
 	index   map[string]int
 	finder  finder

@@ -12,10 +12,12 @@ import (
 // wrongWidth begins the reason of a row that has more or fewer cells than the first.
 const wrongWidth = "the row has "
 
-// timeOfDay finds that part of a pattern.
-var timeOfDay = regexp.MustCompile(`[ T,]*%[HITRkl].*`)
+// clockPart finds that part of a pattern.
+var clockPart = regexp.MustCompile(`[ T,]*%[HITRkl].*`)
 
-func wantsTime(refusal *failure.FieldType) bool { return strings.HasPrefix(refusal.Expected, "DATETIME") }
+func wantsTime(refusal *failure.FieldType) bool {
+	return strings.HasPrefix(refusal.Expected, "DATETIME")
+}
 
 // NamePattern lets the refusal of a time name the pattern that has read it, and not the JSON that nobody sees.
 func (in *Input) NamePattern(err error) {
@@ -41,8 +43,8 @@ func (in *Input) Remedy(refusal error, line int64) string {
 		return fmt.Sprintf("--type '%s=STRING' reads the column as text, --null names a text that stands for null, and --decimal the decimal mark", field.Name)
 	case !wantsTime(field):
 		return "--null names a text that stands for null, and --decimal the decimal mark"
-	case times.Pattern != nil && in.day == field.Name && timeOfDay.MatchString(times.Format):
-		return fmt.Sprintf("the time of day has a column of its own, so --time-format '%s' spells only the date", timeOfDay.ReplaceAllString(times.Format, ""))
+	case times.Pattern != nil && in.day == field.Name && clockPart.MatchString(times.Format):
+		return fmt.Sprintf("the time of day has a column of its own, so --time-format '%s' spells only the date", clockPart.ReplaceAllString(times.Format, ""))
 	}
 	return "--time-format names the spelling of the times, such as '%d/%m/%Y' or '%m/%d/%y %H:%M'"
 }

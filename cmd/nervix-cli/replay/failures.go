@@ -43,16 +43,16 @@ func (r *running) tell(event report.Event) {
 	case event.Kind == report.Caution:
 		r.Remark(f.In + ": " + event.Message)
 	case line > 0:
-		r.sources[feed].failRow(f, line)
+		r.readers[feed].failRow(f, line)
 	default:
 		f.In = cmp.Or(r.plan.graph.unnamed, f.In)
 		r.Failed(f)
 	}
 }
 
-// source follows the records of one feed. While they all fail for one reason, it tells only the first, and holds back the
+// reader follows the records of one feed. While they all fail for one reason, it tells only the first, and holds back the
 // others in case that they turn out to be exceptions after all.
-type source struct {
+type reader struct {
 	job *running
 	in  *datafile.Input
 	// converted tells that the records are made from a table.
@@ -70,7 +70,7 @@ type source struct {
 }
 
 // refuse takes a record that cannot be read.
-func (s *source) refuse(err error) {
+func (s *reader) refuse(err error) {
 	if s.converted {
 		err = ofTable(err, s.in.Format)
 	}
@@ -85,14 +85,14 @@ func (s *source) refuse(err error) {
 	s.fail(f, err)
 }
 
-func (s *source) failRow(f Failure, line int64) {
+func (s *reader) failRow(f Failure, line int64) {
 	if f.Source, f.Line = s.in, line; s.job.plan.graph.unnamed != "" {
 		f.In = ""
 	}
 	s.fail(f, nil)
 }
 
-func (s *source) fail(f Failure, cause error) {
+func (s *reader) fail(f Failure, cause error) {
 	if s.job.plan.graph.first == 0 {
 		s.count(f, cause)
 		return
@@ -105,7 +105,7 @@ func (s *source) fail(f Failure, cause error) {
 }
 
 // settle counts the pending failures up to a line.
-func (s *source) settle(last int64) {
+func (s *reader) settle(last int64) {
 	for _, count := range s.pending {
 		count(last)
 	}
@@ -126,7 +126,7 @@ func reason(f Failure) string {
 	return text
 }
 
-func (s *source) count(f Failure, cause error) {
+func (s *reader) count(f Failure, cause error) {
 	switch {
 	case s.mixed:
 	case s.failed == 0:
@@ -144,7 +144,7 @@ func (s *source) count(f Failure, cause error) {
 	s.job.Failed(f)
 }
 
-func (s *source) release(repeated bool) {
+func (s *reader) release(repeated bool) {
 	for _, f := range s.held {
 		f.Repeated = repeated
 		s.job.Failed(f)
@@ -153,12 +153,12 @@ func (s *source) release(repeated bool) {
 }
 
 // alike reports whether the records fail for one reason. A few may pass, as the lines of a title do.
-func (s *source) alike() bool {
+func (s *reader) alike() bool {
 	return !s.mixed && s.failed > 1 && s.records-s.failed <= max(s.failed/10, min(s.failed-2, 2))
 }
 
 // conclude tells what is held back, and reports whether it has named a remedy.
-func (s *source) conclude() bool {
+func (s *reader) conclude() bool {
 	if s.release(s.alike()); !s.alike() {
 		return false
 	}

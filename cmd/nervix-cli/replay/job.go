@@ -64,8 +64,8 @@ type running struct {
 	plan    *Plan
 	config  offline.Config
 	outputs []*datafile.Output
-	// sources has one for each feed.
-	sources []*source
+	// readers has one for each feed.
+	readers []*reader
 	// written counts the rows of a graph that ends with its first ones.
 	written uint64
 	// ends release what the feeds hold.
@@ -90,7 +90,7 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{}, Askers: r.plan.Askers(),
 	}
 	defer func() {
-		for _, s := range r.sources {
+		for _, s := range r.readers {
 			s.settle(r.lastLine(s))
 			j.Advised = s.conclude() || j.Advised
 		}
@@ -162,8 +162,8 @@ func (r *running) feeds(ctx context.Context) (feeds []offline.Feed, err error) {
 			if err != nil {
 				return nil, err
 			}
-			from := &source{job: r, in: in, converted: converted}
-			r.sources = append(r.sources, from)
+			from := &reader{job: r, in: in, converted: converted}
+			r.readers = append(r.readers, from)
 			if timing := r.plan.graph.timing; timing != nil {
 				var end func()
 				if cut, end, err = timing.apply(ctx, cut, r.Start, from); err != nil {
@@ -182,8 +182,8 @@ func (r *running) feeds(ctx context.Context) (feeds []offline.Feed, err error) {
 // enough reports whether a graph that ends with its first rows has written them.
 func (r *running) enough() bool { return r.plan.graph.first > 0 && r.written >= r.plan.graph.first }
 
-// lastLine returns that up to which the failures of a source count.
-func (r *running) lastLine(s *source) int64 {
+// lastLine returns that up to which the failures of a reader count.
+func (r *running) lastLine(s *reader) int64 {
 	if r.enough() {
 		return s.written
 	}
@@ -195,13 +195,13 @@ func (r *running) countFirst(b *batch.Batch) error {
 	r.written += uint64(b.Rows)
 	for row := range b.Rows {
 		feed, line := offline.Locate(b.Origins.At(row))
-		r.sources[feed].written = line
+		r.readers[feed].written = line
 	}
 	return nil
 }
 
 // flushing hands on what is written and what has failed before each read, which may wait for long. It reads no more than is needed.
-func (r *running) flushing(cut datafile.Cutter, from *source) datafile.Cutter {
+func (r *running) flushing(cut datafile.Cutter, from *reader) datafile.Cutter {
 	return func() (datafile.Piece, error) {
 		if r.enough() {
 			return datafile.Piece{}, io.EOF

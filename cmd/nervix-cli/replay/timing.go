@@ -100,7 +100,7 @@ func (d *Drawn) timingGraph() (*timing, []check.Finding) {
 
 // apply gives the records of a cutter their times. One for which the expression fails is left out, and one for which it
 // gives null gets none, so that its ingestor refuses it. end releases the graph.
-func (t *timing) apply(ctx context.Context, cut datafile.Cutter, start int64, from *source) (_ datafile.Cutter, end func(), _ error) {
+func (t *timing) apply(ctx context.Context, cut datafile.Cutter, start int64, from *reader) (_ datafile.Cutter, end func(), _ error) {
 	plan, err := t.graph.Plan(Selection{Inputs: []string{""}})
 	if err != nil {
 		return nil, nil, err

@@ -38,7 +38,9 @@ type Feed struct {
 const lineBits = 48
 
 // Locate returns the index of the feed, and the line from 1, of the Origin of an event. The line is 0 if it is unknown.
-func Locate(origin int64) (feed int, line int64) { return int(origin >> lineBits), origin & (1<<lineBits - 1) }
+func Locate(origin int64) (feed int, line int64) {
+	return int(origin >> lineBits), origin & (1<<lineBits - 1)
+}
 
 // A record arrives at the latest time that its feed has shown so far. A wrong clock must not take the feed with it, or
 // every later row would be late. So a time that jumps ahead by more than lead counts as from the future, and moves
@@ -61,7 +63,7 @@ const (
 // cursor is the place in a feed.
 type cursor struct {
 	Feed
-	index int
+	index    int
 	replay   *Replay
 	ingestor *ingest.Ingestor
 	logs     bool

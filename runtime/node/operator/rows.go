@@ -20,7 +20,7 @@ type Rows struct {
 	Frame     program.Frame
 	Low, High []int64
 	Marks     []int64
-	Origins batch.Origins
+	Origins   batch.Origins
 	Keys      batch.Keys
 	Acks      ack.Set
 	// Positions are those of rows that the state has taken over, if it has asked for them. The next batch reuses the list.
