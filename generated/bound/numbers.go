@@ -1230,6 +1230,10 @@ func modelJunction(v *model.Junction, path string, visit func(Number)) {
 	for i := range v.Routes {
 		modelRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
 	}
+	for i := range v.Order {
+		modelRankingKey(&v.Order[i], path+"order["+strconv.Itoa(i)+"].", visit)
+	}
+	visit(number(Count, path+"limit", v, &v.Limit))
 }
 
 // modelDeduplicator visits the numbers in field order; their paths begin with path.
@@ -1504,6 +1508,11 @@ func modelUDFArgument(v *model.UDFArgument, path string, visit func(Number)) {
 	datatypeType(&v.Type, path+"type.", visit)
 }
 
+// modelRankingKey visits the numbers in field order; their paths begin with path.
+func modelRankingKey(v *model.RankingKey, path string, visit func(Number)) {
+	modelExpression(v.Value, path+"value.", visit)
+}
+
 // modelWindowBound visits the numbers in field order; their paths begin with path.
 func modelWindowBound(v *model.WindowBound, path string, visit func(Number)) {
 	visit(number(Count, path+"messages", v, &v.Messages))
@@ -1709,11 +1718,6 @@ func modelHTTPLookup(v *model.HTTPLookup, path string, visit func(Number)) {
 		modelExpression(v.Body, path+"body.", visit)
 	}
 	visit(number(Requests, path+"parallel", v, &v.Parallel))
-}
-
-// modelRankingKey visits the numbers in field order; their paths begin with path.
-func modelRankingKey(v *model.RankingKey, path string, visit func(Number)) {
-	modelExpression(v.Value, path+"value.", visit)
 }
 
 // modelJoinTable visits the numbers in field order; their paths begin with path.

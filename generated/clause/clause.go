@@ -141,7 +141,7 @@ var (
 			model.ScopeRelayState: State,
 		},
 	}
-	// OrderKey: ordering of a reorderer.
+	// OrderKey: ordering of a reorderer or a junction.
 	OrderKey = &Clause{
 		Context: function.ContextOrderKey,
 		Text:    "BY",

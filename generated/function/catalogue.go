@@ -381,7 +381,7 @@ const (
 	ContextFilter
 	// ContextDeduplicateKey: key of a deduplicator.
 	ContextDeduplicateKey
-	// ContextOrderKey: ordering of a reorderer.
+	// ContextOrderKey: ordering of a reorderer or a junction.
 	ContextOrderKey
 	// ContextRouteSet: SET of a transforming route.
 	ContextRouteSet

@@ -911,6 +911,10 @@ func (v *Junction) Clone() *Junction {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
 	c.Unnest = append(v.Unnest[:0:0], v.Unnest...)
+	c.Order = append(v.Order[:0:0], v.Order...)
+	for i := range c.Order {
+		c.Order[i] = *v.Order[i].Clone()
+	}
 	return &c
 }
 

@@ -204,6 +204,12 @@ func (v *Junction) WireSize() canonical.Size {
 	if len(v.Unnest) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 8))
 	}
+	if len(v.Order) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 9))
+	}
+	if v.Limit != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
 	return size
 }
 

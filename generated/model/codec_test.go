@@ -285,7 +285,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Junction", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Junction(), canonical.SizeOf(1, 8), model.JunctionToWire, model.JunctionFromWire, (*model.Junction).Equal, (*model.Junction).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Junction(), canonical.SizeOf(2, 9), model.JunctionToWire, model.JunctionFromWire, (*model.Junction).Equal, (*model.Junction).Clone))
 	})
 	t.Run("UnnestedList", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.UnnestedList(), canonical.SizeOf(0, 2), model.UnnestedListToWire, model.UnnestedListFromWire, (*model.UnnestedList).Equal, (*model.UnnestedList).Clone))

@@ -753,6 +753,20 @@ func (a *Junction) diff(b *Junction, path string, changes []Change) []Change {
 			Path:   path + "unnest",
 		})
 	}
+	if !equalModelRankingKeyLists(a.Order, b.Order) {
+		changes = append(changes, Change{
+			Aspect: "structure",
+			Level:  LevelEntityPause,
+			Path:   path + "order",
+		})
+	}
+	if a.Limit != b.Limit {
+		changes = append(changes, Change{
+			Aspect: "structure",
+			Level:  LevelEntityPause,
+			Path:   path + "limit",
+		})
+	}
 	return changes
 }
 

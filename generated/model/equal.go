@@ -805,7 +805,9 @@ func (a *Junction) Equal(b *Junction) bool {
 		a.Branching.Equal(&b.Branching) &&
 		equalModelStateDependencyLists(a.States, b.States) &&
 		equalModelRouteLists(a.Routes, b.Routes) &&
-		equalModelUnnestedListLists(a.Unnest, b.Unnest)
+		equalModelUnnestedListLists(a.Unnest, b.Unnest) &&
+		equalModelRankingKeyLists(a.Order, b.Order) &&
+		a.Limit == b.Limit
 }
 
 // Equal compares all fields deeply.

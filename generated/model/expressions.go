@@ -223,6 +223,9 @@ func (v *Junction) expressions(path string, visit func(path string, e Expression
 	for i := range v.Routes {
 		v.Routes[i].expressions(path+"routes["+strconv.Itoa(i)+"].", visit)
 	}
+	for i := range v.Order {
+		v.Order[i].expressions(path+"order["+strconv.Itoa(i)+"].", visit)
+	}
 }
 
 func (v *Deduplicator) expressions(path string, visit func(path string, e Expression)) {

@@ -372,6 +372,9 @@ func (v *Junction) references(path string, visit func(Reference)) {
 	for i := range v.Routes {
 		v.Routes[i].references(path+"routes["+strconv.Itoa(i)+"].", visit)
 	}
+	for i := range v.Order {
+		v.Order[i].references(path+"order["+strconv.Itoa(i)+"].", visit)
+	}
 }
 
 func (v *Deduplicator) references(path string, visit func(Reference)) {

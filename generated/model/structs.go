@@ -1026,6 +1026,11 @@ type Junction struct {
 	// Unnest: UNNEST: the routes get one row for each element of these lists, which run side by side.
 	// The other fields are repeated.
 	Unnest []UnnestedList
+	// Order: ORDER BY: the routes get the rows at the end of the input, sorted. Ties keep their
+	// order.
+	Order []RankingKey
+	// Limit: LIMIT: the most rows that the routes get of the whole input; 0 when absent.
+	Limit uint64
 }
 
 // ModelKind gives the kind of this Model.
@@ -1196,7 +1201,7 @@ type WindowLatest struct {
 
 // RankingKey: One item of ORDER BY; nulls come last in both directions.
 type RankingKey struct {
-	// Value: A scalar of the finished row.
+	// Value: A scalar of the finished row, or of the input of a junction.
 	Value Expression
 	// Descending: DESC.
 	Descending bool

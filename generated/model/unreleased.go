@@ -67,6 +67,18 @@ func (v *Key) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *Junction) Unreleased() string {
+	if len(v.Order) > 0 {
+		return "Junction.Order"
+	}
+	if v.Limit != 0 {
+		return "Junction.Limit"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *WindowProcessor) Unreleased() string {
 	if v.Calendar != nil {
 		return "WindowProcessor.Calendar"
@@ -197,6 +209,8 @@ func UnreleasedModel(v Model) string {
 	case *Codec:
 		return v.Unreleased()
 	case *Ingestor:
+		return v.Unreleased()
+	case *Junction:
 		return v.Unreleased()
 	case *WindowProcessor:
 		return v.Unreleased()

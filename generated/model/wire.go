@@ -1675,6 +1675,12 @@ func JunctionToWire(e *canonical.Encoder, v *Junction) {
 			UnnestedListToWire(e, &v.Unnest[i])
 		}
 	}
+	if e.List("order", 8, len(v.Order), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			RankingKeyToWire(e, &v.Order[i])
+		}
+	}
+	e.Uint64(8, v.Limit)
 }
 
 // JunctionFromWire reads the wire form of the record.
@@ -1718,6 +1724,13 @@ func JunctionFromWire(d *canonical.Decoder, v *Junction) {
 			UnnestedListFromWire(d, &v.Unnest[i])
 		}
 	}
+	if n := d.List("order", 8); n > 0 {
+		v.Order = make([]RankingKey, n)
+		for i := 0; d.Element(i); i++ {
+			RankingKeyFromWire(d, &v.Order[i])
+		}
+	}
+	v.Limit = d.Uint64(8)
 }
 
 // UnnestedListToWire fills the wire form of the record.

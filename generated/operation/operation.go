@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "321074eb4e3be053d47d85be8a306ccec43764ff93aaf2aaea821a93ad76ccf8"
+const Fingerprint = "41e273eb26d0eabe31779ea97c5b2d915d49ed11e19ce64adf4f1286c5d283af"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "0f64388ce69fbc2aa4b768c6f38d1bfa0cc9af336f2a082926fac635fc6615a2"

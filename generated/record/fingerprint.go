@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "4127b6840dfe8eb2851916d53fe652d29845d3ca006a940ecc3793f2a1ec7976"
+const Fingerprint = "fbd7a1f82cf9745a23eccf9b1dcfadcef3ee9367eead23d772bc95cb45a6399e"
 
 // Released is the Fingerprint of the last release.
 const Released = "3451c421ecd817d9a22cc3d45570888150a43c5dd6274cf78a908e297e0d1b78"

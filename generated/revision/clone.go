@@ -415,6 +415,7 @@ func (v *Values) Clone() *Values {
 		c.Blocks[i] = *v.Blocks[i].Clone()
 	}
 	c.Fields = append(v.Fields[:0:0], v.Fields...)
+	c.Texts = append(v.Texts[:0:0], v.Texts...)
 	return &c
 }
 
@@ -1133,6 +1134,7 @@ func (v *Junction) Clone() *Junction {
 	}
 	c := *v
 	c.Unnest = append(v.Unnest[:0:0], v.Unnest...)
+	c.Selection = v.Selection.Clone()
 	return &c
 }
 

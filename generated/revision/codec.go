@@ -39,6 +39,26 @@ func (v *Instruction) WireSize() canonical.Size {
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
+func (v *Predicate) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 2)
+	if v.Text != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *AssignColumn) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if v.Text != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
 func (v *Construction) WireSize() canonical.Size {
 	size := canonical.SizeOf(1, 3)
 	if len(v.Attributes) > 0 {
@@ -47,9 +67,39 @@ func (v *Construction) WireSize() canonical.Size {
 	return size
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *AttributeWrite) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if v.Text != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *HeaderWrite) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 3)
+	if v.Text != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Values) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if len(v.Texts) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Values) Encode() ([]byte, error) {
-	e := canonical.NewEncoder("Values", canonical.SizeOf(1, 2))
+	e := canonical.NewEncoder("Values", v.WireSize())
 	ValuesToWire(e, v)
 	return e.Finish()
 }
@@ -312,6 +362,9 @@ func (v *Junction) WireSize() canonical.Size {
 	if len(v.Unnest) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 1))
 	}
+	if v.Selection != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
 	return size
 }
 
@@ -324,6 +377,9 @@ func (v *Accumulator) WireSize() canonical.Size {
 	}
 	if math.Float64bits(v.Percent) != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(3, 0))
+	}
+	if v.Text != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
 	}
 	return size
 }

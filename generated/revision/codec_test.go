@@ -105,22 +105,22 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Block(), canonical.SizeOf(1, 1), revision.BlockToWire, revision.BlockFromWire, (*revision.Block).Equal, (*revision.Block).Clone))
 	})
 	t.Run("Predicate", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Predicate(), canonical.SizeOf(0, 2), revision.PredicateToWire, revision.PredicateFromWire, (*revision.Predicate).Equal, (*revision.Predicate).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Predicate(), canonical.SizeOf(0, 3), revision.PredicateToWire, revision.PredicateFromWire, (*revision.Predicate).Equal, (*revision.Predicate).Clone))
 	})
 	t.Run("InheritColumn", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.InheritColumn(), canonical.SizeOf(1, 0), revision.InheritColumnToWire, revision.InheritColumnFromWire, (*revision.InheritColumn).Equal, (*revision.InheritColumn).Clone))
 	})
 	t.Run("AssignColumn", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.AssignColumn(), canonical.SizeOf(1, 2), revision.AssignColumnToWire, revision.AssignColumnFromWire, (*revision.AssignColumn).Equal, (*revision.AssignColumn).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.AssignColumn(), canonical.SizeOf(1, 3), revision.AssignColumnToWire, revision.AssignColumnFromWire, (*revision.AssignColumn).Equal, (*revision.AssignColumn).Clone))
 	})
 	t.Run("Construction", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Construction(), canonical.SizeOf(1, 4), revision.ConstructionToWire, revision.ConstructionFromWire, (*revision.Construction).Equal, (*revision.Construction).Clone))
 	})
 	t.Run("AttributeWrite", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.AttributeWrite(), canonical.SizeOf(1, 2), revision.AttributeWriteToWire, revision.AttributeWriteFromWire, (*revision.AttributeWrite).Equal, (*revision.AttributeWrite).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.AttributeWrite(), canonical.SizeOf(1, 3), revision.AttributeWriteToWire, revision.AttributeWriteFromWire, (*revision.AttributeWrite).Equal, (*revision.AttributeWrite).Clone))
 	})
 	t.Run("HeaderWrite", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.HeaderWrite(), canonical.SizeOf(0, 3), revision.HeaderWriteToWire, revision.HeaderWriteFromWire, (*revision.HeaderWrite).Equal, (*revision.HeaderWrite).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.HeaderWrite(), canonical.SizeOf(0, 4), revision.HeaderWriteToWire, revision.HeaderWriteFromWire, (*revision.HeaderWrite).Equal, (*revision.HeaderWrite).Clone))
 	})
 	t.Run("Filter", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Filter(), canonical.SizeOf(1, 1), revision.FilterToWire, revision.FilterFromWire, (*revision.Filter).Equal, (*revision.Filter).Clone))
@@ -339,7 +339,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Rewind(), canonical.SizeOf(4, 0), revision.RewindToWire, revision.RewindFromWire, (*revision.Rewind).Equal, (*revision.Rewind).Clone))
 	})
 	t.Run("Junction", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Junction(), canonical.SizeOf(0, 1), revision.JunctionToWire, revision.JunctionFromWire, (*revision.Junction).Equal, (*revision.Junction).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Junction(), canonical.SizeOf(0, 2), revision.JunctionToWire, revision.JunctionFromWire, (*revision.Junction).Equal, (*revision.Junction).Clone))
 	})
 	t.Run("Deduplicator", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Deduplicator(), canonical.SizeOf(1, 2), revision.DeduplicatorToWire, revision.DeduplicatorFromWire, (*revision.Deduplicator).Equal, (*revision.Deduplicator).Clone))
@@ -390,7 +390,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Histogram(), canonical.SizeOf(5, 0), revision.HistogramToWire, revision.HistogramFromWire, (*revision.Histogram).Equal, (*revision.Histogram).Clone))
 	})
 	t.Run("Accumulator", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Accumulator(), canonical.SizeOf(3, 2), revision.AccumulatorToWire, revision.AccumulatorFromWire, (*revision.Accumulator).Equal, (*revision.Accumulator).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Accumulator(), canonical.SizeOf(3, 3), revision.AccumulatorToWire, revision.AccumulatorFromWire, (*revision.Accumulator).Equal, (*revision.Accumulator).Clone))
 	})
 	t.Run("WindowProcessor", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.WindowProcessor]{

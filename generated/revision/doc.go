@@ -3,5 +3,6 @@
 // Package revision holds generated records.
 //
 // Typed execution revisions: the complete in-memory plan that the data plane executes. A revision
-// is derived from one committed schedule and holds no Model and no NSPL text (Execution Plans).
+// is derived from one committed schedule and holds no Model, and NSPL text only for errors to
+// quote (Execution Plans).
 package revision

@@ -304,7 +304,8 @@ func (a *Predicate) Equal(b *Predicate) bool {
 		return a == b
 	}
 	return a.Block.Equal(&b.Block) &&
-		equalTextLists(a.Fields, b.Fields)
+		equalTextLists(a.Fields, b.Fields) &&
+		a.Text == b.Text
 }
 
 // Equal compares all fields deeply.
@@ -323,7 +324,8 @@ func (a *AssignColumn) Equal(b *AssignColumn) bool {
 	}
 	return a.Output == b.Output &&
 		a.Value.Equal(&b.Value) &&
-		equalTextLists(a.Fields, b.Fields)
+		equalTextLists(a.Fields, b.Fields) &&
+		a.Text == b.Text
 }
 
 // Equal compares all fields deeply.
@@ -346,7 +348,8 @@ func (a *AttributeWrite) Equal(b *AttributeWrite) bool {
 	return a.Attribute == b.Attribute &&
 		a.Position == b.Position &&
 		a.Value.Equal(&b.Value) &&
-		equalTextLists(a.Fields, b.Fields)
+		equalTextLists(a.Fields, b.Fields) &&
+		a.Text == b.Text
 }
 
 // Equal compares all fields deeply.
@@ -356,7 +359,8 @@ func (a *HeaderWrite) Equal(b *HeaderWrite) bool {
 	}
 	return a.Name.Equal(&b.Name) &&
 		a.Value.Equal(&b.Value) &&
-		equalTextLists(a.Fields, b.Fields)
+		equalTextLists(a.Fields, b.Fields) &&
+		a.Text == b.Text
 }
 
 // Equal compares all fields deeply.
@@ -375,7 +379,8 @@ func (a *Values) Equal(b *Values) bool {
 	}
 	return a.Registers == b.Registers &&
 		equalRevisionBlockLists(a.Blocks, b.Blocks) &&
-		equalTextLists(a.Fields, b.Fields)
+		equalTextLists(a.Fields, b.Fields) &&
+		equalTextLists(a.Texts, b.Texts)
 }
 
 // Equal compares all fields deeply.
@@ -1089,7 +1094,8 @@ func (a *Junction) Equal(b *Junction) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return equalUint32Lists(a.Unnest, b.Unnest)
+	return equalUint32Lists(a.Unnest, b.Unnest) &&
+		a.Selection.Equal(b.Selection)
 }
 
 // Equal compares all fields deeply.
@@ -1285,7 +1291,8 @@ func (a *Accumulator) Equal(b *Accumulator) bool {
 		a.Argument == b.Argument &&
 		a.Type.Equal(&b.Type) &&
 		a.By == b.By &&
-		math.Float64bits(a.Percent) == math.Float64bits(b.Percent)
+		math.Float64bits(a.Percent) == math.Float64bits(b.Percent) &&
+		a.Text == b.Text
 }
 
 // Equal compares all fields deeply.

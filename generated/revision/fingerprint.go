@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "de30016ff0102862c6d50d56d775396b9c251f0bcf48a2b366b6c2d08d65e84a"
+const Fingerprint = "2363d593a5d34b3d4c99bab7b5a12d025954608531ff48068c862b6fe0697e29"

@@ -280,6 +280,8 @@ type Predicate struct {
 	Block Block
 	// Fields: Sorted paths that it reads, such as input.amount.
 	Fields []string
+	// Text: The clause as row errors quote it.
+	Text string
 }
 
 // InheritColumn: Shares an input column with the output.
@@ -298,6 +300,8 @@ type AssignColumn struct {
 	Value Block
 	// Fields: Affected paths: the target first, then every field read, sorted.
 	Fields []string
+	// Text: The assignment as row errors quote it.
+	Text string
 }
 
 // Construction: Builds output rows from input rows.
@@ -324,6 +328,8 @@ type AttributeWrite struct {
 	Value Block
 	// Fields: Paths that it reads.
 	Fields []string
+	// Text: The value as row errors quote it.
+	Text string
 }
 
 // HeaderWrite: One write_header of an INVOKE list.
@@ -334,6 +340,8 @@ type HeaderWrite struct {
 	Value Block
 	// Fields: Paths that it reads.
 	Fields []string
+	// Text: The call as row errors quote it.
+	Text string
 }
 
 // Filter: A predicate with its own registers.
@@ -352,6 +360,8 @@ type Values struct {
 	Blocks []Block
 	// Fields: Sorted paths that are read.
 	Fields []string
+	// Texts: Each value as row errors quote it, or none.
+	Texts []string
 }
 
 // Field: One column.
@@ -1123,6 +1133,9 @@ type Junction struct {
 	// Unnest: Columns of the input that hold lists. The routes read one row for each element, in
 	// which the elements stand for the lists.
 	Unnest []uint32
+	// Selection: ORDER BY and LIMIT over the whole input of a replay. The keys read INPUT, and ties
+	// keep their order.
+	Selection *Ranking
 }
 
 // Deduplicator: Processor plan of a deduplicator.
@@ -1355,6 +1368,8 @@ type Accumulator struct {
 	By uint32
 	// Percent: Of QUANTILE and APPROX_PERCENTILE.
 	Percent float64
+	// Text: The first assignment that reads it, as errors quote it.
+	Text string
 }
 
 // WindowProcessor: Processor plan of a window processor.

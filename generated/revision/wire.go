@@ -549,6 +549,7 @@ func PredicateToWire(e *canonical.Encoder, v *Predicate) {
 		e.Leave()
 	}
 	e.TextList("fields", 1, v.Fields)
+	e.Text("text", 2, v.Text)
 }
 
 // PredicateFromWire reads the wire form of the record.
@@ -558,6 +559,7 @@ func PredicateFromWire(d *canonical.Decoder, v *Predicate) {
 		d.Leave()
 	}
 	v.Fields = d.TextList("fields", 1)
+	v.Text = d.Text("text", 2)
 }
 
 // InheritColumnToWire fills the wire form of the record.
@@ -580,6 +582,7 @@ func AssignColumnToWire(e *canonical.Encoder, v *AssignColumn) {
 		e.Leave()
 	}
 	e.TextList("fields", 1, v.Fields)
+	e.Text("text", 2, v.Text)
 }
 
 // AssignColumnFromWire reads the wire form of the record.
@@ -590,6 +593,7 @@ func AssignColumnFromWire(d *canonical.Decoder, v *AssignColumn) {
 		d.Leave()
 	}
 	v.Fields = d.TextList("fields", 1)
+	v.Text = d.Text("text", 2)
 }
 
 // ConstructionToWire fills the wire form of the record.
@@ -600,16 +604,16 @@ func ConstructionToWire(e *canonical.Encoder, v *Construction) {
 			ConstructionOperationToWire(e, v.Operations[i])
 		}
 	}
-	if v.Where != nil && e.Enter("where", 1, canonical.SizeOf(0, 2)) {
+	if v.Where != nil && e.Enter("where", 1, v.Where.WireSize()) {
 		PredicateToWire(e, v.Where)
 		e.Leave()
 	}
-	if e.List("headers", 2, len(v.Headers), canonical.SizeOf(0, 3)) {
+	if e.List("headers", 2, len(v.Headers), canonical.Longest(v.Headers, (*HeaderWrite).WireSize)) {
 		for i := 0; e.Element(i); i++ {
 			HeaderWriteToWire(e, &v.Headers[i])
 		}
 	}
-	if e.List("attributes", 3, len(v.Attributes), canonical.SizeOf(1, 2)) {
+	if e.List("attributes", 3, len(v.Attributes), canonical.Longest(v.Attributes, (*AttributeWrite).WireSize)) {
 		for i := 0; e.Element(i); i++ {
 			AttributeWriteToWire(e, &v.Attributes[i])
 		}
@@ -653,6 +657,7 @@ func AttributeWriteToWire(e *canonical.Encoder, v *AttributeWrite) {
 		e.Leave()
 	}
 	e.TextList("fields", 1, v.Fields)
+	e.Text("text", 2, v.Text)
 }
 
 // AttributeWriteFromWire reads the wire form of the record.
@@ -664,6 +669,7 @@ func AttributeWriteFromWire(d *canonical.Decoder, v *AttributeWrite) {
 		d.Leave()
 	}
 	v.Fields = d.TextList("fields", 1)
+	v.Text = d.Text("text", 2)
 }
 
 // HeaderWriteToWire fills the wire form of the record.
@@ -677,6 +683,7 @@ func HeaderWriteToWire(e *canonical.Encoder, v *HeaderWrite) {
 		e.Leave()
 	}
 	e.TextList("fields", 2, v.Fields)
+	e.Text("text", 3, v.Text)
 }
 
 // HeaderWriteFromWire reads the wire form of the record.
@@ -690,12 +697,13 @@ func HeaderWriteFromWire(d *canonical.Decoder, v *HeaderWrite) {
 		d.Leave()
 	}
 	v.Fields = d.TextList("fields", 2)
+	v.Text = d.Text("text", 3)
 }
 
 // FilterToWire fills the wire form of the record.
 func FilterToWire(e *canonical.Encoder, v *Filter) {
 	e.Uint32(0, v.Registers)
-	if e.Enter("predicate", 0, canonical.SizeOf(0, 2)) {
+	if e.Enter("predicate", 0, v.Predicate.WireSize()) {
 		PredicateToWire(e, &v.Predicate)
 		e.Leave()
 	}
@@ -719,6 +727,7 @@ func ValuesToWire(e *canonical.Encoder, v *Values) {
 		}
 	}
 	e.TextList("fields", 1, v.Fields)
+	e.TextList("texts", 2, v.Texts)
 }
 
 // ValuesFromWire reads the wire form of the record.
@@ -731,6 +740,7 @@ func ValuesFromWire(d *canonical.Decoder, v *Values) {
 		}
 	}
 	v.Fields = d.TextList("fields", 1)
+	v.Texts = d.TextList("texts", 2)
 }
 
 // FieldToWire fills the wire form of the record.
@@ -1579,7 +1589,7 @@ func RouteFromWire(d *canonical.Decoder, v *Route) {
 
 // RankingToWire fills the wire form of the record.
 func RankingToWire(e *canonical.Encoder, v *Ranking) {
-	if e.Enter("keys", 0, canonical.SizeOf(1, 2)) {
+	if e.Enter("keys", 0, v.Keys.WireSize()) {
 		ValuesToWire(e, &v.Keys)
 		e.Leave()
 	}
@@ -2117,16 +2127,25 @@ func RewindFromWire(d *canonical.Decoder, v *Rewind) {
 // JunctionToWire fills the wire form of the record.
 func JunctionToWire(e *canonical.Encoder, v *Junction) {
 	e.Uint32List("unnest", 0, v.Unnest)
+	if v.Selection != nil && e.Enter("selection", 1, canonical.SizeOf(2, 2)) {
+		RankingToWire(e, v.Selection)
+		e.Leave()
+	}
 }
 
 // JunctionFromWire reads the wire form of the record.
 func JunctionFromWire(d *canonical.Decoder, v *Junction) {
 	v.Unnest = d.Uint32List("unnest", 0)
+	if d.Has(1) && d.Enter("selection", 1) {
+		v.Selection = new(Ranking)
+		RankingFromWire(d, v.Selection)
+		d.Leave()
+	}
 }
 
 // DeduplicatorToWire fills the wire form of the record.
 func DeduplicatorToWire(e *canonical.Encoder, v *Deduplicator) {
-	if e.Enter("keys", 0, canonical.SizeOf(1, 2)) {
+	if e.Enter("keys", 0, v.Keys.WireSize()) {
 		ValuesToWire(e, &v.Keys)
 		e.Leave()
 	}
@@ -2155,7 +2174,7 @@ func DeduplicatorFromWire(d *canonical.Decoder, v *Deduplicator) {
 
 // ReordererToWire fills the wire form of the record.
 func ReordererToWire(e *canonical.Encoder, v *Reorderer) {
-	if e.Enter("by", 0, canonical.SizeOf(1, 2)) {
+	if e.Enter("by", 0, v.By.WireSize()) {
 		ValuesToWire(e, &v.By)
 		e.Leave()
 	}
@@ -2238,7 +2257,7 @@ func InferenceToWire(e *canonical.Encoder, v *Inference) {
 		e.Leave()
 	}
 	e.Text("path", 1, v.Path)
-	if e.Enter("values", 2, canonical.SizeOf(1, 2)) {
+	if e.Enter("values", 2, v.Values.WireSize()) {
 		ValuesToWire(e, &v.Values)
 		e.Leave()
 	}
@@ -2349,11 +2368,11 @@ func JoinToWire(e *canonical.Encoder, v *Join) {
 	e.Uint32(0, v.Right)
 	e.Uint32(4, v.RightSchema)
 	e.Enum("match", 8, uint8(v.Match), 3)
-	if e.Enter("left_key", 0, canonical.SizeOf(1, 2)) {
+	if e.Enter("left_key", 0, v.LeftKey.WireSize()) {
 		ValuesToWire(e, &v.LeftKey)
 		e.Leave()
 	}
-	if e.Enter("right_key", 1, canonical.SizeOf(1, 2)) {
+	if e.Enter("right_key", 1, v.RightKey.WireSize()) {
 		ValuesToWire(e, &v.RightKey)
 		e.Leave()
 	}
@@ -2419,7 +2438,7 @@ func LookupToWire(e *canonical.Encoder, v *Lookup) {
 		LookupTargetToWire(e, v.Target)
 		e.Leave()
 	}
-	if e.Enter("key", 1, canonical.SizeOf(1, 2)) {
+	if e.Enter("key", 1, v.Key.WireSize()) {
 		ValuesToWire(e, &v.Key)
 		e.Leave()
 	}
@@ -2557,6 +2576,7 @@ func AccumulatorToWire(e *canonical.Encoder, v *Accumulator) {
 	}
 	e.Uint32(8, v.By)
 	e.Float64(16, v.Percent)
+	e.Text("text", 2, v.Text)
 }
 
 // AccumulatorFromWire reads the wire form of the record.
@@ -2574,6 +2594,7 @@ func AccumulatorFromWire(d *canonical.Decoder, v *Accumulator) {
 	}
 	v.By = d.Uint32(8)
 	v.Percent = d.Float64(16)
+	v.Text = d.Text("text", 2)
 }
 
 // WindowProcessorToWire fills the wire form of the record.
@@ -2586,7 +2607,7 @@ func WindowProcessorToWire(e *canonical.Encoder, v *WindowProcessor) {
 		WindowBoundToWire(e, &v.Step)
 		e.Leave()
 	}
-	if e.Enter("arguments", 2, canonical.SizeOf(1, 2)) {
+	if e.Enter("arguments", 2, v.Arguments.WireSize()) {
 		ValuesToWire(e, &v.Arguments)
 		e.Leave()
 	}
@@ -3611,7 +3632,7 @@ func ConstructionOperationToWire(e *canonical.Encoder, value ConstructionOperati
 		e.Variant(1, canonical.SizeOf(1, 0))
 		InheritColumnToWire(e, v)
 	case *AssignColumn:
-		e.Variant(2, canonical.SizeOf(1, 2))
+		e.Variant(2, v.WireSize())
 		AssignColumnToWire(e, v)
 	default:
 		e.Missing()

@@ -1468,6 +1468,10 @@ func DrawJunction(t *rapid.T, depth int) *model.Junction {
 		Unnest: canonicaltest.List(t, "Unnest", 0, max(0, min(3, depth)), func() model.UnnestedList {
 			return *DrawUnnestedList(t, depth-1)
 		}),
+		Order: canonicaltest.List(t, "Order", 0, max(0, min(3, depth)), func() model.RankingKey {
+			return *DrawRankingKey(t, depth-1)
+		}),
+		Limit: rapid.Uint64().Draw(t, "Limit"),
 	}
 }
 

@@ -1229,6 +1229,10 @@ struct Junction {
   unnest @8 :List(UnnestedList);
   # UNNEST: the routes get one row for each element of these lists, which run side by side. The
   # other fields are repeated.
+  order @9 :List(RankingKey);
+  # ORDER BY: the routes get the rows at the end of the input, sorted. Ties keep their order.
+  limit @10 :UInt64;
+  # LIMIT: the most rows that the routes get of the whole input; 0 when absent.
 }
 
 struct UnnestedList {
@@ -1347,7 +1351,7 @@ struct WindowLatest {
 struct RankingKey {
   # One item of ORDER BY; nulls come last in both directions.
   value @0 :Expression;
-  # A scalar of the finished row.
+  # A scalar of the finished row, or of the input of a junction.
   descending @1 :Bool;
   # DESC.
 }

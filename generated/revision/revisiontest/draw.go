@@ -524,6 +524,7 @@ func DrawPredicate(t *rapid.T, depth int) *revision.Predicate {
 		Fields: canonicaltest.List(t, "Fields", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "Fields")
 		}),
+		Text: canonicaltest.Text().Draw(t, "Text"),
 	}
 }
 
@@ -557,6 +558,7 @@ func DrawAssignColumn(t *rapid.T, depth int) *revision.AssignColumn {
 		Fields: canonicaltest.List(t, "Fields", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "Fields")
 		}),
+		Text: canonicaltest.Text().Draw(t, "Text"),
 	}
 }
 
@@ -602,6 +604,7 @@ func DrawAttributeWrite(t *rapid.T, depth int) *revision.AttributeWrite {
 		Fields: canonicaltest.List(t, "Fields", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "Fields")
 		}),
+		Text: canonicaltest.Text().Draw(t, "Text"),
 	}
 }
 
@@ -620,6 +623,7 @@ func DrawHeaderWrite(t *rapid.T, depth int) *revision.HeaderWrite {
 		Fields: canonicaltest.List(t, "Fields", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "Fields")
 		}),
+		Text: canonicaltest.Text().Draw(t, "Text"),
 	}
 }
 
@@ -654,6 +658,9 @@ func DrawValues(t *rapid.T, depth int) *revision.Values {
 		}),
 		Fields: canonicaltest.List(t, "Fields", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "Fields")
+		}),
+		Texts: canonicaltest.List(t, "Texts", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Texts")
 		}),
 	}
 }
@@ -1883,6 +1890,9 @@ func DrawJunction(t *rapid.T, depth int) *revision.Junction {
 		Unnest: canonicaltest.List(t, "Unnest", 0, 3, func() uint32 {
 			return rapid.Uint32().Draw(t, "Unnest")
 		}),
+		Selection: canonicaltest.Maybe(t, "Selection", depth > 0, func() *revision.Ranking {
+			return DrawRanking(t, depth-1)
+		}),
 	}
 }
 
@@ -2209,6 +2219,7 @@ func DrawAccumulator(t *rapid.T, depth int) *revision.Accumulator {
 		Type:      *datatypetest.DrawType(t, depth-1),
 		By:        rapid.Uint32().Draw(t, "By"),
 		Percent:   canonicaltest.Float64().Draw(t, "Percent"),
+		Text:      canonicaltest.Text().Draw(t, "Text"),
 	}
 }
 

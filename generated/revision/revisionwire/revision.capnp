@@ -1,7 +1,7 @@
 # Code generated from spec/ by go generate. DO NOT EDIT.
 # Wire form of the records of package revision. Typed execution revisions: the complete in-memory
 # plan that the data plane executes. A revision is derived from one committed schedule and holds
-# no Model and no NSPL text (Execution Plans).
+# no Model, and NSPL text only for errors to quote (Execution Plans).
 @0xef78c78aa74125af;
 using Datatype = import "/datatype/datatypewire/datatype.capnp";
 
@@ -682,6 +682,8 @@ struct Predicate {
   # The condition.
   fields @1 :List(Text);
   # Sorted paths that it reads, such as input.amount.
+  text @2 :Text;
+  # The clause as row errors quote it.
 }
 
 struct InheritColumn {
@@ -700,6 +702,8 @@ struct AssignColumn {
   # The value.
   fields @2 :List(Text);
   # Affected paths: the target first, then every field read, sorted.
+  text @3 :Text;
+  # The assignment as row errors quote it.
 }
 
 struct Construction {
@@ -726,6 +730,8 @@ struct AttributeWrite {
   # Null writes nothing.
   fields @3 :List(Text);
   # Paths that it reads.
+  text @4 :Text;
+  # The value as row errors quote it.
 }
 
 struct HeaderWrite {
@@ -736,6 +742,8 @@ struct HeaderWrite {
   # A STRING.
   fields @2 :List(Text);
   # Paths that it reads.
+  text @3 :Text;
+  # The call as row errors quote it.
 }
 
 struct Filter {
@@ -754,6 +762,8 @@ struct Values {
   # One per value.
   fields @2 :List(Text);
   # Sorted paths that are read.
+  texts @3 :List(Text);
+  # Each value as row errors quote it, or none.
 }
 
 struct Field {
@@ -1543,6 +1553,9 @@ struct Junction {
   unnest @0 :List(UInt32);
   # Columns of the input that hold lists. The routes read one row for each element, in which the
   # elements stand for the lists.
+  selection @1 :Ranking;
+  # ORDER BY and LIMIT over the whole input of a replay. The keys read INPUT, and ties keep their
+  # order.
 }
 
 struct Deduplicator {
@@ -1776,6 +1789,8 @@ struct Accumulator {
   # COVAR_SAMP.
   percent @5 :Float64;
   # Of QUANTILE and APPROX_PERCENTILE.
+  text @6 :Text;
+  # The first assignment that reads it, as errors quote it.
 }
 
 struct WindowProcessor {
