@@ -189,6 +189,7 @@ func TestMistakesOfShortStatementsPointToTheirClauses(t *testing.T) {
 		"CREATE INGESTOR i FROM ENDPOINT '/in' DECODE JSON (a I64 AS EPOCH) INTO r":                                    {failure.CodeCodecEncoding, "AS EPOCH"},
 		"CREATE INGESTOR i FROM ENDPOINT '/in' DECODE JSON (a I64) INTO r BRANCHED BY by_tenant":                       {failure.CodeMissingSet, "BRANCHED BY by_tenant"},
 		"CREATE INGESTOR i FROM ENDPOINT '/in' DECODE JSON (a I64 AS EPOCH) INTO i SET b = a":                          {failure.CodeCodecEncoding, "AS EPOCH"},
+		"CREATE RELAY r (end I64, a I64); CREATE SCHEMA s (a I64); CREATE EMITTER e FROM r TO CLIENT SCHEMA s":         {failure.CodeInvalidName, "CLIENT SCHEMA s"},
 		"CREATE EMITTER e FROM orders TO CLIENT":                                                                       {failure.CodeSensitiveLeak, "CLIENT"},
 		"CREATE JUNCTION j FROM later INTO r; ALTER JUNCTION j SET DETACHED; CREATE RELAY later (a I64)":               {failure.CodeUnknownReference, "later"},
 	} {

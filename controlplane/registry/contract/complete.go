@@ -6,7 +6,9 @@ import (
 
 	"nervix/controlplane/registry/typing"
 	"nervix/controlplane/registry/violation"
+	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/generated/nspl"
 	"nervix/generated/statement"
 	"nervix/grammar"
 )
@@ -118,7 +120,7 @@ func (c *completer) closeInto() {
 		case where.filled:
 			schema = schemaOf(*route.relay, where.input.Fields)
 		default:
-			route.takeTensors(where)
+			c.takeTensors(&route, where)
 			schema = c.derive(*route.relay, route, where)
 		}
 		relay := &model.Relay{Name: schema.Name, Schema: schema.Name, Capacity: 1, Materialized: open.Materialized}
@@ -136,14 +138,22 @@ func (c *completer) closeInto() {
 }
 
 // takeTensors gives the route of an inferencer all output tensors, unless it has SET.
-func (route *outlet) takeTensors(s *site) {
+func (c *completer) takeTensors(route *outlet, s *site) {
 	if s.generated == nil || len(route.set) > 0 {
 		return
 	}
 	for _, field := range s.generated.Fields {
+		c.writable(route.path, field.Name, "write SET with the other tensors")
 		route.set = append(route.set, model.Assignment{Target: field.Name, Value: &model.FieldReference{Field: field.Name}})
 	}
 	route.construction.Set = route.set
+}
+
+// writable refuses a field that the full form of the statement could not name.
+func (c *completer) writable(path, name, advice string) {
+	if nspl.IsReserved(name) || TensorField(name) != name {
+		c.report.Add(path, &failure.InvalidName{Name: name, Use: "a field", Reason: "no expression can name it; " + advice})
+	}
 }
 
 // Find lets the routes of a step see what the step itself derives.
@@ -266,6 +276,7 @@ func (c *completer) inheritDeclared(emitter *model.Emitter) {
 	all := &model.InheritAll{}
 	for _, field := range input.Shape.Fields {
 		if _, has := declared.Find(field.Name); !has {
+			c.writable("sink", field.Name, "write INHERIT with the fields of the schema")
 			all.Except = append(all.Except, field.Name)
 		}
 	}
