@@ -35,6 +35,10 @@ func express(m model.Model) model.Model {
 		expressRoutes(m.Routes)
 	case *model.Reingestor:
 		expressRoutes(m.Routes)
+	case *model.Junction:
+		if len(m.Unnest) > 0 {
+			m.Order, m.Limit = nil, 0
+		}
 	case *model.WindowProcessor:
 		if m.Width.Messages == 0 && m.Width.Duration == nil {
 			m.Width.Messages = 1

@@ -123,6 +123,7 @@ func (b *batch) imply(o *openModel, implied contract.Implied, changes []Implicat
 			conflict.Advice = "INTO stores the fields under the name of the relay, so give that a name which no other step or schema has"
 		}
 		b.fail(o, violated(o.create.Model.ModelKey(), implied.Path, conflict))
+		b.failed = append(b.failed, model.Key{Kind: model.KindCodec, Name: o.create.Model.ModelKey().Name}) // it would not fit the other schema
 		return changes
 	}
 	b.put(key, implied.Model)

@@ -81,6 +81,7 @@ func (v *visitor) VisitUDFCall(e *model.UDFCall) Expression {
 		if refused != nil {
 			v.report.Add(v.path, &failure.UnsupportedFunction{
 				Function: "udf::" + called.Name, Arguments: typeTexts(arguments), Signatures: []string{called.text()},
+				Advice: "accepted: " + called.text(),
 			})
 			return nil
 		}
