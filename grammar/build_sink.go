@@ -43,6 +43,9 @@ func (b *builder) emitTarget(result *model.Emitter, tree nspl.IEmitTargetContext
 	}
 	if construction := tree.Construction(); construction != nil {
 		result.Construction = b.construction("construction", construction)
+		if construction.GetChildCount() == 0 {
+			b.mark("construction", tree) // an implied INHERIT has no text of its own
+		}
 	}
 	if batch := tree.ClientBatch(); batch != nil {
 		result.Batch = b.clientBatch(batch)

@@ -1,6 +1,7 @@
 package apply
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -13,8 +14,10 @@ import (
 
 	"nervix/controlplane/inspect/definition"
 	"nervix/controlplane/registry"
+	"nervix/generated/failure"
 	"nervix/generated/statement"
 	"nervix/grammar"
+	"nervix/tools/harness/effort"
 )
 
 // applied returns the domain that a text makes on an empty server.
@@ -105,6 +108,9 @@ func TestTheShortFormsOfTheManualShowNoDifference(t *testing.T) {
 				continue
 			}
 			d, err := applied(found[1])
+			if errors.Is(err, failure.CodeNotApplicable) {
+				continue // a script about several domains
+			}
 			require.NoError(t, err, page)
 			short := requireShortForm(t, d)
 			require.LessOrEqual(t, strings.Count(short, "CREATE "), strings.Count(found[1], "CREATE "), "%s:\n%s", page, short)
@@ -116,8 +122,8 @@ func TestTheShortFormsOfTheManualShowNoDifference(t *testing.T) {
 
 // The graphs mix short and long statements, share names between steps and relays, and change what was implied.
 func TestTheShortFormsOfRandomGraphsShowNoDifference(t *testing.T) {
-	for seed := range uint64(40) {
-		text := randomGraph(rand.New(rand.NewPCG(seed, 0)))
+	for seed := range effort.Times(15, 200) {
+		text := randomGraph(rand.New(rand.NewPCG(uint64(seed), 0)))
 		d, err := applied(text)
 		require.NoError(t, err, "seed %d:\n%s", seed, text)
 		requireShortForm(t, d)
