@@ -55,7 +55,7 @@ func (b *Batch) Range(from, to int) *Batch {
 	}
 	part := &Batch{
 		Schema: b.Schema, Columns: make([]arrow.Array, len(b.Columns)), Rows: to - from, Keys: Keys{Table: b.Keys.Table},
-		Low: b.Low[from:to:to], High: b.High[from:to:to], Acks: b.Acks.Range(from, to), Origins: b.Origins.From(from),
+		Low: b.Low[from:to:to], High: b.High[from:to:to], Acks: b.Acks.Range(from, to), Origins: b.Origins.Range(from, to),
 	}
 	for i, column := range b.Columns {
 		part.Columns[i] = columnar.Slice(column, from, to)

@@ -1,6 +1,7 @@
 package branch
 
 import (
+	"cmp"
 	"container/list"
 	"slices"
 	"sync"
@@ -187,6 +188,21 @@ func (r *Registry) Assign(columns []arrow.Array, rows int, now int64) ([]*Key, [
 		index = nil
 	}
 	return table, index, r.shrink()
+}
+
+// Redate gives each key of the last Assign its own time of ingestion. None may lie before that of any other key.
+func (r *Registry) Redate(times []int64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	assigned := make([]*entry, len(times))
+	for at, i := r.recent.Back(), len(times)-1; i >= 0; at, i = at.Prev(), i-1 {
+		assigned[i] = at.Value.(*entry)
+		assigned[i].key.last.Store(times[i])
+	}
+	slices.SortStableFunc(assigned, func(a, b *entry) int { return cmp.Compare(times[a.ordinal], times[b.ordinal]) })
+	for _, e := range assigned {
+		r.touch(e)
+	}
 }
 
 // read returns the key of a row, which is not interned.

@@ -59,7 +59,7 @@ func (d *deduplicator) Process(ctx context.Context, r *operator.Rows) {
 		return
 	}
 	d.values.Read(result.Columns)
-	selected := dedup.Rows{Values: &d.values, Selection: r.Frame.Selection, Count: r.Count(), Branches: r.Keys}
+	selected := dedup.Rows{Values: &d.values, Selection: r.Frame.Selection, Count: r.Count(), Branches: r.Keys, Turns: r.Origins.Turns}
 	fresh, reserved := d.recent.Admit(selected, &r.Acks, r.Frame.Now, d.maxTime)
 	r.DropOthers(fresh)
 	if len(fresh) == 0 {

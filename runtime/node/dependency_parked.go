@@ -25,6 +25,7 @@ func (d *dependencies) park(at parking, b *batch.Batch) {
 		return
 	}
 	d.list[at.lacks].waiting.Add(int64(b.Rows))
+	b.Origins.Turns = nil // the rows go on at the time of their state
 	d.parked.Add(b, at)
 	d.account()
 	if !d.uncounted {

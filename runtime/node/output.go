@@ -44,6 +44,8 @@ type output struct {
 	activated *int64
 	// partial is the shape of PARTIAL_OUTPUT when this is the send side of an error route.
 	partial *revision.Schema
+	// gathered waits for the end of Interleave.
+	gathered []*batch.Batch
 }
 
 // namePaths names routes by their relays, so that the names outlast the addition of others.
@@ -120,6 +122,9 @@ func (o *output) addKeyed(ctx context.Context, chunk *batch.Batch, keyed *operat
 	}
 	var evictions []branch.Eviction
 	chunk.Keys.Table, chunk.Keys.Row, evictions = o.registry.Assign(result.Columns, chunk.Rows, o.task.env.Clock.Now())
+	if o.task.datesBranches && chunk.Origins.Turns != nil {
+		o.registry.Redate(lastTurns(chunk))
+	}
 	if len(evictions) > 0 {
 		o.task.env.Evicted(evictions)
 	}
@@ -200,6 +205,10 @@ func (o *output) publishPending(ctx context.Context, parts []*batch.Batch) {
 
 // publish hands rows to the relay. An error means that the step or a consumer is ending; the relay has settled the rows.
 func (o *output) publish(ctx context.Context, b *batch.Batch) {
+	if o.task.gathering && o.construct != nil {
+		o.gathered = append(o.gathered, b)
+		return
+	}
 	o.sent.Count(b)
 	o.task.moves.Add(1)
 	o.task.watch.Toward(o.target.Name)

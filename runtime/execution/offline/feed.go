@@ -1,7 +1,6 @@
 package offline
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -13,6 +12,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 
 	"nervix/generated/failure"
+	"nervix/runtime/batch"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/node"
@@ -75,6 +75,8 @@ type cursor struct {
 	// parts are decoded and not fed in whole; the first one is fed up to row.
 	parts []*part
 	row   int
+	// round has the turns of the rows from there on that the present round feeds.
+	round []batch.Turn
 	// latest is the arrival of the last row that has one.
 	latest int64
 	// table tells a feed that is played first, and whole one that does not wait for the feeds of other ingestors.
@@ -104,6 +106,7 @@ func (r *Replay) Play(ctx context.Context, feeds []Feed) error {
 		cursors[i] = &cursor{Feed: feed, index: i, replay: r, ingestor: ingestor, logs: ingestor.LogsRefusals(), pace: pace, latest: undated}
 	}
 	r.planJoins(cursors)
+	r.planTurns(cursors)
 	if !r.begun {
 		r.begin(ctx, r.start(ctx, cursors))
 	}
@@ -112,7 +115,12 @@ func (r *Replay) Play(ctx context.Context, feeds []Feed) error {
 		if len(loaded) == 0 || r.err != nil {
 			break
 		}
-		first := slices.MinFunc(loaded, func(a, b *cursor) int { return cmp.Compare(a.arrival(), b.arrival()) })
+		first := earliest(loaded)
+		if len(r.interleaving) > 0 {
+			r.feedRound(ctx, loaded, first)
+			r.settle(ctx)
+			continue
+		}
 		until, passed := int64(math.MaxInt64), false
 		for _, c := range loaded {
 			switch {
@@ -303,8 +311,8 @@ func (c *cursor) timesBehind(ctx context.Context, index, row int) iter.Seq[int64
 
 // arrival is that of the next row.
 func (c *cursor) arrival() int64 {
-	if arrivals := c.parts[0].arrivals; c.row < len(arrivals) {
-		return arrivals[c.row]
+	if arrivals, row := c.parts[0].arrivals, c.row+len(c.round); row < len(arrivals) {
+		return arrivals[row]
 	}
 	return undated
 }
@@ -326,6 +334,7 @@ func (c *cursor) feed(ctx context.Context, until int64) {
 	case operator.ByInstant:
 		until = min(until, r.clock.Now())
 	case operator.ByBatch:
+		until = min(until, max(r.clock.Now(), r.beforeExpiry()))
 	}
 	for len(p.future) > 0 && p.future[0] < c.row {
 		p.future = p.future[1:]
@@ -341,10 +350,10 @@ func (c *cursor) feed(ctx context.Context, until int64) {
 		r.clock.Advance(p.arrivals[end-1]) // no deadline is met before these rows are in
 	}
 	if c.whole && len(p.future) > 0 && p.future[0] == end-1 {
-		c.ingestor.Feed(ctx, p.Records, c.row, p.arrivals[c.row:end-1:end-1])
+		c.ingestor.Feed(ctx, p.Records, c.row, p.arrivals[c.row:end-1:end-1], nil)
 		c.ingestor.FeedMisdated(ctx, p.Records, end-1, p.arrivals[end-1:end:end])
 	} else {
-		c.ingestor.Feed(ctx, p.Records, c.row, p.arrivals[c.row:end:end])
+		c.ingestor.Feed(ctx, p.Records, c.row, p.arrivals[c.row:end:end], r.turnsOf(p.arrivals[c.row:end]))
 	}
 	c.pass(end)
 }

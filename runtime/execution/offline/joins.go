@@ -64,6 +64,6 @@ func (c *cursor) feedTable(ctx context.Context) {
 	for row, at := range p.arrivals {
 		p.arrivals[row] = max(at, c.replay.clock.Now())
 	}
-	c.ingestor.Feed(ctx, p.Records, 0, p.arrivals)
+	c.ingestor.Feed(ctx, p.Records, 0, p.arrivals, nil)
 	c.pass(len(p.arrivals))
 }

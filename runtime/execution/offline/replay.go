@@ -59,9 +59,14 @@ type Replay struct {
 	taps   []tap
 	// expiries holds for each declared branch the time at which one of its concrete branches may end.
 	expiries []int64
-	begun    bool
-	muted    bool
-	err      error
+	// inTurns tells that rows carry their turns, of which turn is the next number. See planTurns for the other two.
+	inTurns, datedBranches bool
+	turn                   int64
+	interleaving           []*node.Task
+
+	begun bool
+	muted bool
+	err   error
 }
 
 // lastTime is where the clock of a replay stops. Deadlines beyond the range of DATETIME are cut to its end, and one that
@@ -243,11 +248,14 @@ func (r *Replay) nextStop(tasks []*node.Task) (next int64, pending bool) {
 }
 
 // settle steps the tasks until none has anything to do at this time.
-func (r *Replay) settle(ctx context.Context) {
+func (r *Replay) settle(ctx context.Context) { r.settleExcept(ctx, nil) }
+
+// settleExcept is settle while some tasks stand still.
+func (r *Replay) settleExcept(ctx context.Context, held []*node.Task) {
 	for busy := true; busy && r.err == nil; {
 		busy = false
 		for _, task := range r.tasks {
-			busy = task.Step(ctx) || busy
+			busy = !slices.Contains(held, task) && task.Step(ctx) || busy
 		}
 		for _, t := range r.taps {
 			for b := t.inbox.Take(); b != nil && r.err == nil; b = t.inbox.Take() {

@@ -198,7 +198,7 @@ func (r *Restoring) Into(s *Set, cited *branch.Cited, now int64, hash Hash, fail
 		case err != nil:
 			failed(err, table.Rows())
 		default:
-			rows, pinned := Arrivals{columns, table.Integers(2), table.Integers(3), hashes, now}, table.Integers(4)
+			rows, pinned := Arrivals{columns, table.Integers(2), table.Integers(3), hashes, now, nil}, table.Integers(4)
 			for key, selected := range r.waiting(table, cited) {
 				s.Wait(s.Sides(key)[side], rows, selected, slices.ContainsFunc(selected, func(row int32) bool { return pinned[row] != 0 }))
 			}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 
+	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/timers"
@@ -55,7 +56,9 @@ type Arrivals struct {
 	Columns   []arrow.Array
 	Low, High []int64
 	Hashes    []uint64
-	Now       int64
+	// Now is when the rows begin to wait, unless they have Turns.
+	Now   int64
+	Turns []batch.Turn
 }
 
 // add lets the selected rows wait; their serials follow the given one.
@@ -64,6 +67,9 @@ func (w *Waiting) add(r Arrivals, selected []int32, serial int64) {
 	for _, row := range selected {
 		serial++
 		made := waitingRow{low: r.Low[row], high: r.High[row], since: r.Now, serial: serial}
+		if r.Turns != nil {
+			made.since = r.Turns[row].At
+		}
 		if r.Hashes != nil {
 			made.hash = r.Hashes[row]
 		}
@@ -237,6 +243,9 @@ func (w *Waiting) Alive(list []int32) []int32 {
 
 // Len returns the number of rows that wait.
 func (w *Waiting) Len() int { return w.live }
+
+// Since returns when a row began to wait.
+func (w *Waiting) Since(row int32) int64 { return w.rows[row].since }
 
 // Ended reports whether a row waits no more.
 func (w *Waiting) Ended(row int32) bool { return w.rows[row].ended }

@@ -45,7 +45,7 @@ func TestWaitingAgainstList(t *testing.T) {
 			}
 			columns := []arrow.Array{amounts.NewArray()}
 			for i := range count { // one row at a time or all at once; since tells them apart
-				w.add(Arrivals{columns, make([]int64, count), make([]int64, count), hashes, next}, []int32{int32(i)}, 0)
+				w.add(Arrivals{columns, make([]int64, count), make([]int64, count), hashes, next, nil}, []int32{int32(i)}, 0)
 				next++
 			}
 			ends := rapid.IntRange(0, 4).Draw(rt, "ends")

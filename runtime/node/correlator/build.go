@@ -15,6 +15,7 @@ import (
 // A kind that lacks a method of its role would silently have no timers or no state.
 var _ interface {
 	operator.Sided
+	operator.Interleaved
 	operator.Timed
 	operator.Stateful
 } = (*correlator)(nil)

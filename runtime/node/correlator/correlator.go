@@ -2,6 +2,7 @@ package correlator
 
 import (
 	"context"
+	"encoding/binary"
 	"slices"
 	"time"
 
@@ -118,7 +119,7 @@ func (c *correlator) arrive(r *operator.Rows, key *branch.Key, selected []int32)
 		c.waiting.Compact(other)
 	}
 	if unmatched != nil {
-		arrivals := correlate.Arrivals{Columns: *sideOf(&r.Frame.Columns, c.side), Low: r.Low, High: r.High, Hashes: c.arriving, Now: r.Frame.Now}
+		arrivals := correlate.Arrivals{Columns: *sideOf(&r.Frame.Columns, c.side), Low: r.Low, High: r.High, Hashes: c.arriving, Now: r.Frame.Now, Turns: r.Origins.Turns}
 		c.waiting.Wait(sides[c.side], arrivals, unmatched, c.host.Taking())
 	}
 }
@@ -159,7 +160,7 @@ func (c *correlator) emit(ctx context.Context, r *operator.Rows) {
 		return
 	}
 	c.pairs = pairs{}
-	out := &operator.Rows{Low: done.low, High: done.high, Keys: r.Keys.Take(done.rows)}
+	out := &operator.Rows{Low: done.low, High: done.high, Origins: r.Origins.Take(done.rows), Keys: r.Keys.Take(done.rows)}
 	out.Frame.Rows, out.Frame.Now = len(done.rows), r.Frame.Now
 	*sideOf(&out.Frame.Columns, c.side) = columnar.TakeAll(*sideOf(&r.Frame.Columns, c.side), done.rows)
 	partners := make([]arrow.Array, len(done.partners[0]))
@@ -189,6 +190,26 @@ func (c *correlator) Earliest() int64     { return c.waiting.Earliest() }
 
 // Pace is by record, because the pairs depend on how the rows of both sides take turns.
 func (c *correlator) Pace() operator.Pace { return operator.ByRecord }
+
+func (c *correlator) Span() int64 { return c.plan.MaxTime }
+
+// Tags come from the keys of the condition and from the branches.
+func (c *correlator) Tags(input int, b *batch.Batch) []uint64 {
+	r := &operator.Rows{}
+	r.Frame.Rows, r.Frame.Input = b.Rows, b.Columns
+	c.Place(input, &r.Frame)
+	if c.hash(r) != nil {
+		return nil
+	}
+	tags := c.arriving
+	if tags == nil {
+		tags = make([]uint64, b.Rows)
+	}
+	for row := 0; row < b.Rows && len(b.Keys.Table) > 0; row++ {
+		tags[row] ^= binary.LittleEndian.Uint64(b.Keys.Key(row).Digest[:])
+	}
+	return tags
+}
 
 func (c *correlator) Deadline() (int64, bool) {
 	if c.resuming {

@@ -8,6 +8,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/correlate"
 	"nervix/runtime/node/operator"
@@ -140,13 +141,21 @@ func (c *correlator) matches(r *operator.Rows, place int, row int32, other *corr
 				s.candidates = append(s.candidates, partner)
 			}
 		}
-		return s.candidates, true
+		return c.unexpired(r, row, other, s.candidates), true
 	case c.arriving != nil:
 		s.candidates = other.WithHash(s.candidates[:0], c.arriving[row])
 	default:
 		s.candidates = other.Alive(s.candidates[:0])
 	}
-	return c.match(r, row, other, s.candidates)
+	return c.match(r, row, other, c.unexpired(r, row, other, s.candidates))
+}
+
+// unexpired leaves out the oldest candidates, if their MAX TIME ends before the turn of a row. Without turns Tick has ended them.
+func (c *correlator) unexpired(r *operator.Rows, row int32, other *correlate.Waiting, candidates []int32) []int32 {
+	for r.Origins.Turns != nil && len(candidates) > 0 && clock.Add(other.Since(candidates[0]), c.plan.MaxTime) <= r.Origins.Turns[row].At {
+		candidates = candidates[1:]
+	}
+	return candidates
 }
 
 // match judges an arriving row with candidates.

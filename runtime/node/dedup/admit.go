@@ -1,6 +1,8 @@
 package dedup
 
 import (
+	"math"
+
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/clock"
@@ -13,6 +15,8 @@ type Rows struct {
 	Selection []int32
 	Count     int
 	Branches  batch.Keys
+	// Turns give each row a time of its own. They come from a replay, whose rows never come again.
+	Turns []batch.Turn
 }
 
 // Admit lists the rows whose key is new or older than maxTime, and remembers their keys. It takes the shares of the
@@ -20,12 +24,18 @@ type Rows struct {
 func (k *Keys) Admit(r Rows, acks *ack.Set, now, maxTime int64) (fresh []int32, reserved *Reservation) {
 	fresh = make([]int32, 0, r.Count)
 	var repeated []repetition
-	observed := acks.Tracked() && !acks.Unobserved()
+	observed := acks.Tracked() && !acks.Unobserved() && r.Turns == nil
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.expire(clock.Sub(now, maxTime))
+	oldest := int64(math.MinInt64) // no key was seen before
 	for i := range r.Count {
 		row := batch.RowAt(r.Selection, i)
+		if r.Turns != nil {
+			now = r.Turns[row].At
+		}
+		if horizon := clock.Sub(now, maxTime); i == 0 || r.Turns != nil && horizon >= oldest && now > r.Turns[batch.RowAt(r.Selection, i-1)].At {
+			oldest = min(now, k.expire(horizon))
+		}
 		k.scratch = r.Values.Append(append(k.scratch[:0], unbranched), i)
 		key := key{rest: k.scratch}
 		if branch := r.Branches.Key(int(row)); branch != nil {

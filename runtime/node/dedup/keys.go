@@ -2,6 +2,7 @@ package dedup
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"sort"
 	"sync"
@@ -180,8 +181,9 @@ func (k *Keys) lives(number uint64) bool {
 	return number >= k.oldest && number < k.next
 }
 
-// expire forgets the keys that were seen at the horizon or earlier.
-func (k *Keys) expire(horizon int64) {
+// expire forgets the keys that were seen at the horizon or earlier, and returns when the oldest other one was.
+func (k *Keys) expire(horizon int64) (oldest int64) {
+	oldest = math.MaxInt64
 	for k.oldest < k.next {
 		p := k.pages[0]
 		if k.oldest == p.end() {
@@ -191,6 +193,7 @@ func (k *Keys) expire(horizon int64) {
 		}
 		m := p.moment(k.oldest)
 		if m.seen > horizon {
+			oldest = m.seen
 			break
 		}
 		for ; k.oldest < m.end; k.oldest++ {
@@ -200,6 +203,7 @@ func (k *Keys) expire(horizon int64) {
 	if len(k.index) > keptIndex && k.live() < k.index.Room()/8 {
 		k.rehash(max(2*k.live(), keptIndex*usedSlots-1))
 	}
+	return oldest
 }
 
 // Rewind clamps the times of the keys, after the domain clock was set back.

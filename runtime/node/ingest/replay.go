@@ -9,6 +9,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/batch"
 	"nervix/runtime/budget"
 	"nervix/runtime/columnar"
 	"nervix/runtime/columnar/header"
@@ -99,11 +100,12 @@ func (r *Records) Rows() int { return r.group.rows }
 func (r *Records) Column(index uint32) arrow.Array { return r.group.columns[index] }
 
 // Feed processes the rows from an index on, one for each time of arrival, and the refused records up to the next row.
-func (n *Ingestor) Feed(ctx context.Context, r *Records, from int, arrived []int64) {
+// The turns may be nil.
+func (n *Ingestor) Feed(ctx context.Context, r *Records, from int, arrived []int64, turns []batch.Turn) {
 	to := from + len(arrived)
 	if to > from {
 		part := r.group.slice(from, to)
-		part.arrived, part.counts = arrived, []int{part.rows}
+		part.arrived, part.origins.Turns, part.counts = arrived, turns, []int{part.rows}
 		n.work.describeFed(part)
 		if n.work.acknowledges() {
 			part.acks = []ack.Set{ack.Records(ack.NewRoot(part.rows, nil))}
@@ -142,7 +144,7 @@ func (n *ingestor) describeFed(part *decoded) {
 // FeedMisdated is Feed for rows whose times are wrong, and which the clock has passed all the same. They move no watermark.
 func (n *Ingestor) FeedMisdated(ctx context.Context, r *Records, from int, arrived []int64) {
 	n.work.misdated = true
-	n.Feed(ctx, r, from, arrived)
+	n.Feed(ctx, r, from, arrived, nil)
 	n.work.misdated = false
 }
 
@@ -167,7 +169,7 @@ func (n *ingestor) sendRefused(ctx context.Context, refused []refusedRecord) {
 
 // slice returns some rows of a group, without their shares and times.
 func (d *decoded) slice(from, to int) *decoded {
-	part := &decoded{columns: d.columns, rows: to - from, origins: d.origins.From(from)}
+	part := &decoded{columns: d.columns, rows: to - from, origins: d.origins.Range(from, to)}
 	if part.rows < d.rows {
 		part.columns = make([]arrow.Array, len(d.columns))
 		for i, column := range d.columns {

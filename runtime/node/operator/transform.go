@@ -4,6 +4,8 @@ import (
 	"context"
 	"math"
 
+	"nervix/runtime/batch"
+
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/runtime/branch"
@@ -28,6 +30,14 @@ type Transform interface {
 type Sided interface {
 	// Place puts the rows of the numbered input where programs read them. It runs before the predicates and Process.
 	Place(input int, frame *program.Frame)
+}
+
+// Interleaved is a Timed transform with two inputs, whose results depend on how their rows take turns.
+type Interleaved interface {
+	// Tags returns a number for each row of an input, or nil. Rows with different tags have no effect on each other.
+	Tags(input int, b *batch.Batch) []uint64
+	// Span is the longest time for which a row has an effect.
+	Span() int64
 }
 
 // Stateful is a processor whose state outlives its task and its process.
