@@ -301,7 +301,12 @@ bench: build ## Compare CPU time with peers, or with the commit BASE; SCALE=20 r
 	$(if $(BASE),,test -d $(BIN)/tools || ! command -v micromamba >/dev/null || micromamba create -q -y -p $(abspath $(BIN))/tools -c conda-forge duckdb-cli miller jq)
 	$(if $(BASE),,! command -v micromamba >/dev/null || $(MAKE) $(BIN)/rabbitmq)
 	$(if $(BASE),,test -d $(BIN)/onnxruntime || ! command -v micromamba >/dev/null || micromamba create -q -y -p $(abspath $(BIN))/onnxruntime -c conda-forge python=3.12 'onnxruntime=*=*cpu*')
+	$(if $(BASE),,! command -v micromamba >/dev/null || $(MAKE) $(BIN)/flink)
 	$(BIN)/peers -bin $(BIN) -scale $(SCALE) $(if $(BASE),-base '$(BASE)') $(BENCHFLAGS)
+
+# The package has only Flink's archives. What it depends on is for Python.
+$(BIN)/flink:
+	$(CONDA) $(abspath $@) openjdk=17 && micromamba install -q -y -c conda-forge -p $(abspath $@) --no-deps apache-flink-libraries=2.1.0
 
 bench-cluster: build ## Compare the CPU time of records that cross three processes with one; BENCHFLAGS='-profiles bin/profiles'
 	cd tools/bench && go build -o ../../$(BIN)/ ./crossing

@@ -40,6 +40,17 @@
 // The rows whose names begin with read (reading.go) give the work of f1 to run and to a server with FROM FILES, from JSON lines,
 // CSV and Parquet. Both write JSON lines.
 //
+// # Beside Flink
+//
+// The rows flink/JOB/run and flink/JOB/server (flink_jobs.go) give the same files of JSON lines to Nervix and to Flink SQL
+// in streaming mode. The command fails unless all give the same results. Each program reads two sizes, and the figure is the
+// difference, which leaves out Flink's start and most of its compiling.
+//
+//   - run has one thread. Neither it nor its Flink saves any state.
+//   - A server reads FROM FILES with the default mode, and keeps its store on the disk of TMPDIR. Its Flink writes a checkpoint to that disk each second.
+//   - Flink has one slot, its state on the heap, reuse of objects, the serial collector with a young generation of 512 MB, and
+//     mini-batches of a second for the totals. flink.go has the settings.
+//
 // # Nexmark
 //
 // The rows nexmark/q00 and so on (nexmark.go) give the same files of events to nervix-cli run and to DuckDB. The command

@@ -240,7 +240,7 @@ func (b *bench) measureFiles(r *fileRow, withPeers bool) map[string]*fileFigures
 // runTool runs a program of the benchmark's folder, or of PATH, to its end.
 func (b *bench) runTool(program, arguments, in, out string) (cpu time.Duration, peak int64) {
 	path, err := exec.LookPath(program)
-	for _, own := range []string{filepath.Join(b.bin, program), filepath.Join(b.bin, "tools", "bin", program)} {
+	for _, own := range []string{filepath.Join(b.bin, program), filepath.Join(b.bin, "tools", "bin", program), filepath.Join(b.bin, "flink", "bin", program)} {
 		if _, missing := os.Stat(own); missing == nil {
 			path, err = own, nil
 		}

@@ -100,6 +100,8 @@ type setting struct {
 	broker      *child
 	// begin lets a server read its file; nil for other products.
 	begin func()
+	// store is the folder of a server that does not keep it among the data.
+	store string
 }
 
 func (b *bench) set(r *row, d *dataset) *setting {

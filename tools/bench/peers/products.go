@@ -1,15 +1,16 @@
 package main
 
 import (
+	"cmp"
 	"embed"
 	"os"
 	"path/filepath"
 	"strings"
 )
 
-// setup holds the configurations of Benthos and the graphs of Nervix.
+// setup holds the configurations of Benthos, the program that starts Flink, and the graphs of Nervix.
 //
-//go:embed configs graphs
+//go:embed configs flink graphs
 var setup embed.FS
 
 // product is a program that does a row's work.
@@ -57,7 +58,7 @@ const sessionAddress = "127.0.0.1:14391"
 
 // server starts nervix-server with an empty store and sets the graph up with nervix-cli. One that reads a file waits for s.begin.
 func (b *bench) server(r *row, s *setting, bin string) *child {
-	store := filepath.Join(b.dir, "store")
+	store := cmp.Or(s.store, filepath.Join(b.dir, "store"))
 	check(os.RemoveAll(store))
 	intake := ""
 	if r.in == byHTTP {
