@@ -6,6 +6,9 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
+// keptBatch is the room up to which the memory of a batch serves the next one.
+const keptBatch = 4 << 20
+
 // Batch collects writes that take effect together. Collecting cannot fail: Pebble's errors there
 // belong to indexed batches. A commit empties the batch, and one that is abandoned holds only memory.
 type Batch struct {
@@ -32,7 +35,7 @@ func (db *DB) Delete(key []byte) error {
 
 func writesOf(b *Batch) *pebble.Batch {
 	if b.writes == nil {
-		b.writes = engineOf(b.db).NewBatch()
+		b.writes = engineOf(b.db).NewBatch(pebble.WithMaxRetainedSizeBytes(keptBatch))
 	}
 	return b.writes.(*pebble.Batch)
 }

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/sstable"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"nervix/generated/failure"
@@ -18,6 +19,8 @@ const (
 	// pebbleFormat is named, so that a newer library does not convert stores as a side effect.
 	pebbleFormat = pebble.FormatValueSeparation
 	ownCacheSize = 1 << 20
+	// transientTables is the number of memory tables for which Config.Transient waits.
+	transientTables = 32
 )
 
 // Cache is a block cache, which NewCache makes. Its maker calls Unref once the databases are open or closed.
@@ -53,6 +56,9 @@ type Config struct {
 	AfterCut string
 	// RemembersCut keeps Whole false at each Open until ForgetCut, so that a crash cannot hide a cut from its user.
 	RemembersCut bool
+	// Transient tells that most values are large, and are deleted within seconds. They are then neither compressed nor merged
+	// until many memory tables have followed them.
+	Transient bool
 	// Format is nil for a database whose records carry their own version.
 	Format       *Format
 	MemTableSize uint64
@@ -105,7 +111,7 @@ func engineOf(db *DB) *pebble.DB { return db.from.(*pebble.DB) }
 
 func optionsOf(db *DB) *pebble.Options {
 	cache, _ := db.env.Cache.(*pebble.Cache)
-	return &pebble.Options{
+	options := &pebble.Options{
 		FS: guardedFS{db.config.FS, db}, Logger: logger{db}, FormatMajorVersion: pebbleFormat,
 		Cache: cache, CacheSize: ownCacheSize, MemTableSize: db.config.MemTableSize, MaxOpenFiles: db.config.OpenFiles,
 		EventListener: &pebble.EventListener{
@@ -116,6 +122,13 @@ func optionsOf(db *DB) *pebble.Options {
 			DataCorruption: func(pebble.DataCorruptionInfo) {},
 		},
 	}
+	if db.config.Transient {
+		options.Levels[0].Compression = func() *sstable.CompressionProfile { return sstable.NoCompression }
+		options.Levels[1].Compression = func() *sstable.CompressionProfile { return sstable.SnappyCompression } // and all below
+		// Pebble merges level 0 at half of its threshold.
+		options.L0CompactionThreshold, options.L0StopWritesThreshold = 2*transientTables, 4*transientTables
+	}
+	return options
 }
 
 // Close releases the database. No other call may run or follow.

@@ -17,7 +17,7 @@ import (
 
 // Sizes of the database.
 const (
-	memTableBytes = 16 << 20
+	memTableBytes = 8 << 20
 	openFiles     = 64
 )
 
@@ -56,7 +56,7 @@ func Open(fs vfs.FS, dir string, env *database.Environment) (*Store, error) {
 
 func configOf(dir string, fs vfs.FS) database.Config {
 	return database.Config{
-		FS: fs, Dir: dir, Format: format, MemTableSize: memTableBytes, OpenFiles: openFiles, RemembersCut: true,
+		FS: fs, Dir: dir, Format: format, MemTableSize: memTableBytes, OpenFiles: openFiles, RemembersCut: true, Transient: true,
 		Subject:  "the node state",
 		Remedy:   "restore the store from a copy, or move this directory away to start without recent keys, windows, materialized rows and offsets",
 		AfterCut: "recent keys, windows, materialized rows and offsets go on from an earlier moment",
