@@ -2,6 +2,7 @@ package table
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -45,6 +46,7 @@ func (l *Layout) savedSchema() *arrow.Schema {
 func (l *Ledger) Capture(whole bool, sets ...*Rows) nodestate.Changes {
 	changes := nodestate.Changes{Live: len(l.numbers)}
 	if !whole {
+		changes.Extra = -len(l.ended) - len(l.matched)/2 // each row has at most one of either, which is small beside it
 		changes.AddIntegers(correlate.EndedTable, correlate.SavedEnded, l.ended)
 		changes.AddIntegers(matchedTable, savedMatched, l.matched)
 	}
@@ -63,7 +65,7 @@ func (l *Ledger) Capture(whole bool, sets ...*Rows) nodestate.Changes {
 			if use := &l.branches[row.branch]; use.ordinal == 0 {
 				use.ordinal, cited = 1, append(cited, row.branch)
 			}
-			if c.add(r, row); len(c.places) == sectionRows || len(c.packed)+len(c.places)*r.layout.nullBytes >= chunkBytes {
+			if c.add(r, row); c.full(r) {
 				c.addTo(&changes, r)
 				c, expected = nil, expected-len(c.places)
 			}
@@ -91,23 +93,33 @@ func (l *Ledger) Capture(whole bool, sets ...*Rows) nodestate.Changes {
 	return changes
 }
 
-const sectionRows = 1 << 14
+// A section is copied several times on its way to the disk. With sectionBytes it stays in the cache of the processor, and the
+// database uses its buffers again. Wide rows take more, because a chain with too many sections for its rows is written anew.
+const sectionBytes, fewestRows = 160 << 10, 64
 
 // capture is a copy of some rows. They become columns beside the flow.
 type capture struct {
-	chunk
+	*chunk
 	head [headColumns][]int64
 }
 
-// newCapture has room for up to so many rows of the usual size.
+// spareChunks are those of captures that have become columns.
+var spareChunks = sync.Pool{New: func() any { return new(chunk) }}
+
+// newCapture has room for the rows of one section, but no more than so many.
 func newCapture(r *Rows, rows int) *capture {
 	usual := int(r.cells.bytes)/r.live + 1
-	rows = min(rows, r.live, sectionRows, chunkBytes/usual+1)
-	c := &capture{chunk: chunk{packed: make([]byte, 0, rows*usual), places: make([]int, 0, rows)}}
+	rows = min(rows, r.live, max(fewestRows, sectionBytes/(usual+r.layout.nullBytes+8*headColumns)))
+	c, cells := &capture{chunk: spareChunks.Get().(*chunk)}, make([]int64, headColumns*rows)
+	c.packed, c.places = slices.Grow(c.packed, min(rows*usual, chunkBytes)), slices.Grow(c.places, rows)
 	for column := range c.head {
-		c.head[column] = make([]int64, 0, rows)
+		c.head[column] = cells[column*rows:][:0:rows]
 	}
 	return c
+}
+
+func (c *capture) full(r *Rows) bool {
+	return len(c.places) == cap(c.head[0]) || len(c.packed)+len(c.places)*r.layout.nullBytes >= chunkBytes
 }
 
 func (c *capture) add(r *Rows, row *Row) {
@@ -128,7 +140,9 @@ func (c *capture) addTo(changes *nodestate.Changes, r *Rows) {
 		for _, cells := range c.head {
 			columns = append(columns, columnar.Fixed(arrow.PrimitiveTypes.Int64, len(cells), nil, arrow.GetBytes(cells)))
 		}
-		columns = append(columns, layout.unpack(&c.chunk, nil)...)
+		columns = append(columns, layout.unpack(c.chunk, nil)...)
+		c.reset()
+		spareChunks.Put(c.chunk)
 		*c = capture{}
 		return nodestate.Named{Name: name, Table: nodestate.Table{Schema: layout.savedSchema(), Columns: columns}}, nil
 	})

@@ -25,6 +25,7 @@ type savedWindows struct {
 	checkpointed bool // a checkpointer saves the windows
 	fresh        []*window
 	gone         []uint64
+	changes      int // since the last capture; each new row is one
 	// running and late are what was saved last; stopped tells that they change no more.
 	running, late int64
 	stopped       bool
@@ -33,7 +34,7 @@ type savedWindows struct {
 }
 
 func (s *savedWindows) change(w *window) {
-	if s.checkpointed && !w.unsaved {
+	if s.changes++; s.checkpointed && !w.unsaved {
 		w.unsaved = true
 		s.fresh = append(s.fresh, w)
 	}
@@ -117,6 +118,8 @@ func seriesType(t datatype.Type) arrow.DataType {
 // capturedWindows are copies of the rows and departed values of all branches that changed.
 type capturedWindows struct {
 	pane
+	// expected is about the number of their rows.
+	expected     int
 	incarnations []uint64
 	firsts       []int64
 	departed     *array.RecordBuilder
@@ -139,10 +142,11 @@ func (w *Set) Capture(whole bool) nodestate.Changes {
 	changes := nodestate.Changes{Live: w.rows + w.entries + 3*len(w.windows), Gone: saved.gone}
 	if whole {
 		saved.fresh, changes.Gone = slices.Collect(maps.Values(w.windows)), nil
+		saved.changes = w.rows
 	}
 	if len(saved.fresh) > 0 {
 		c := &capturedWindows{pane: pane{values: make([]series, len(w.plan.ArgumentTypes))}, departed: array.NewRecordBuilder(memory.DefaultAllocator, savedDepartures)}
-		c.ledgers.groups.layout = w.whole.layout
+		c.ledgers.groups.layout, c.expected = w.whole.layout, min(saved.changes, w.rows)
 		cited := make([]*branch.Key, 0, len(saved.fresh))
 		for _, open := range saved.fresh {
 			if whole || open.unsaved { // or else it has ended
@@ -183,7 +187,7 @@ func (w *Set) Capture(whole bool) nodestate.Changes {
 		changes.AddIntegers(versionTable, savedVersion, []int64{w.version, w.round, w.step})
 	}
 	w.whole.tracks = w.whole.lasting
-	saved.checkpointed, saved.sources, saved.version, saved.fresh, saved.gone = true, false, false, nil, nil
+	saved.checkpointed, saved.sources, saved.version, saved.fresh, saved.gone, saved.changes = true, false, false, nil, nil, 0
 	return changes
 }
 
@@ -219,6 +223,9 @@ func (c *capturedWindows) addRows(w *window, p *pane, all bool) {
 		p.saved = 0
 	}
 	if p.saved < p.rows() {
+		if c.rows() == 0 {
+			c.reserve(p, p != &w.pane)
+		}
 		c.extend(p, p.saved)
 	}
 	for ; p.saved < p.rows(); p.saved++ {
@@ -227,6 +234,28 @@ func (c *capturedWindows) addRows(w *window, p *pane, all bool) {
 			c.firsts = append(c.firsts, p.first)
 		}
 	}
+}
+
+// reserve makes room for the expected rows, which are like those of a pane.
+func (c *capturedWindows) reserve(like *pane, aligned bool) {
+	c.times, c.incarnations = make([]int64, 0, c.expected), make([]uint64, 0, c.expected)
+	if aligned {
+		c.firsts = make([]int64, 0, c.expected)
+	}
+	for i, s := range like.values {
+		c.values[i] = series{
+			integers: roomLike(s.integers, c.expected), naturals: roomLike(s.naturals, c.expected),
+			reals: roomLike(s.reals, c.expected), texts: roomLike(s.texts, c.expected),
+		}
+	}
+}
+
+// roomLike returns an empty list with room for some values; nil if the other list has none.
+func roomLike[T any](other []T, values int) []T {
+	if len(other) == 0 {
+		return nil
+	}
+	return make([]T, 0, values)
 }
 
 // size is the memory of the values in bytes.
@@ -286,6 +315,15 @@ func appendDeparted(to *array.RecordBuilder, incarnation uint64, accumulator uin
 func (s *series) column(kind arrow.DataType) (arrow.Array, error) {
 	if s.lists != nil {
 		return columnar.Concat(s.lists)
+	}
+	switch {
+	case len(s.nulls) > 0:
+	case len(s.integers) > 0:
+		return columnar.Fixed(kind, len(s.integers), nil, arrow.GetBytes(s.integers)), nil
+	case len(s.naturals) > 0:
+		return columnar.Fixed(kind, len(s.naturals), nil, arrow.GetBytes(s.naturals)), nil
+	case len(s.reals) > 0:
+		return columnar.Fixed(kind, len(s.reals), nil, arrow.GetBytes(s.reals)), nil
 	}
 	var valid []bool
 	if len(s.nulls) > 0 {

@@ -31,7 +31,7 @@ type Changes struct {
 	Named []func() (Named, error)
 	// Live is the number of rows of the complete state.
 	Live int
-	// Extra is added to the rows of the write, where Live counts a large row as several.
+	// Extra is added to the rows of the write, where Live counts a large row as several, or a small one as none.
 	Extra int
 	// Settled is called with the outcome of the write; it may be nil.
 	Settled func(err error)
@@ -56,9 +56,13 @@ type Config struct {
 	Saved func(elapsed time.Duration, bytes int, err error)
 }
 
-// slack is the number of rows that sections may hold beyond twice the complete state, before the
-// complete state is written anew.
-const slack = 1 << 12
+// The complete state is written anew when the sections hold a multiple of its rows, and slack more. A young chain may grow
+// further: where rows come and go within a second, each would otherwise be written three times.
+const (
+	slack                    = 1 << 12
+	usualGrowth, youngGrowth = 2, 8
+	youngChain, youngBytes   = 5 * time.Second, 128 << 20
+)
 
 // Checkpointer makes the changes of one part durable, on a goroutine of its own. After a failed write the
 // next one is complete.
@@ -71,7 +75,9 @@ type Checkpointer struct {
 	saving   chan struct{} // holds a value during a write
 	whole    bool
 	sections uint64
-	stored   int // rows of all sections
+	// stored and bytes are those of all sections, and begun is the time of the last whole write.
+	stored, bytes int
+	begun         time.Time
 }
 
 // Keep starts to keep a part. Its first write replaces what the place holds.
@@ -155,31 +161,40 @@ func (k *Checkpointer) write(ctx context.Context, changes *Changes, own *turn) (
 		}
 	}
 	rows := section.Rows.Rows() + section.Departed.Rows() + len(section.Gone) + changes.Extra
+	encoded, err := Encode(section)
+	if err != nil {
+		return 0, written(k.Place.String(), err)
+	}
+	// Each table is encoded while it is in the cache of the processor, and is garbage before the next one is made.
 	for _, table := range changes.Named {
 		named, err := table()
 		if err != nil {
 			return 0, written(k.Place.String(), err)
 		}
-		section.Named, rows = append(section.Named, named), rows+named.Rows()
-	}
-	encoded, err := Encode(section)
-	if err != nil {
-		return 0, written(k.Place.String(), err)
+		more, err := Encode(Section{Named: []Named{named}})
+		if err != nil {
+			return 0, written(k.Place.String(), err)
+		}
+		encoded, rows = append(encoded, more...), rows+named.Rows()
 	}
 	w := Write{Whole: whole, Fingerprint: []byte(k.Fingerprint.name()), Sections: encoded}
 	for _, part := range encoded {
 		bytes += len(part.Bytes)
 	}
 	if whole {
-		k.sections, k.stored = 0, 0
+		k.sections, k.stored, k.bytes, k.begun = 0, 0, 0, time.Now()
 		own.keep(int64(bytes))
 	}
 	if err := k.Confirm(ctx, w); err != nil {
 		return bytes, err
 	}
 	k.sections += uint64(len(encoded))
-	k.stored += rows
-	k.whole = k.stored > 2*changes.Live+slack || k.sections > sectionLimit+uint64(changes.Live/rowsPerSection)
+	k.stored, k.bytes = k.stored+rows, k.bytes+bytes
+	growth := usualGrowth
+	if time.Since(k.begun) < youngChain && k.bytes < youngBytes {
+		growth = youngGrowth
+	}
+	k.whole = k.stored > growth*changes.Live+slack || k.sections > sectionLimit+uint64(changes.Live/rowsPerSection)
 	return bytes, nil
 }
 

@@ -1,7 +1,9 @@
 package nodestate
 
 import (
+	"bytes"
 	"encoding/binary"
+	"sync"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/zeebo/xxh3"
@@ -96,15 +98,20 @@ func (s Section) encode() ([][]byte, error) {
 	return list, nil
 }
 
+// streams hold rows until their section has copied them.
+var streams = sync.Pool{New: func() any { return new(bytes.Buffer) }}
+
 // encodeRows divides rows into sections that are short enough.
 func encodeRows(t Table, wrap func(stream []byte) checkpoint.Section) ([][]byte, error) {
 	var list [][]byte
+	buffer := streams.Get().(*bytes.Buffer)
+	defer streams.Put(buffer)
 	for from, size := 0, sectionRows; from < t.Rows(); {
 		to := min(from+size, t.Rows())
-		stream, err := t.slice(from, to).encode()
-		if err != nil {
+		if err := t.slice(from, to).encode(buffer); err != nil {
 			return nil, err
 		}
+		stream := buffer.Bytes()
 		if len(stream) > sectionBytes && to-from > 1 {
 			size = (to - from) / 2
 			continue

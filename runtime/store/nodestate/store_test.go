@@ -1,6 +1,7 @@
 package nodestate
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -138,21 +139,25 @@ func TestSavedStateAgainstMap(t *testing.T) {
 	})
 }
 
-// A place does not grow beyond about twice its complete state.
+// A place does not grow beyond about twice its complete state, unless it was written whole a moment ago.
 func TestSectionsAreWrittenAnew(t *testing.T) {
-	store := open(t, vfs.NewMem())
-	defer store.Close()
-	part := newTexts()
-	checkpointer := store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour})
-	for round := range 300 {
-		for incarnation := range uint64(100) {
-			part.set(incarnation, fmt.Sprint(round))
+	for age, growth := range map[time.Duration]int{-time.Hour: 8, youngChain: 2} {
+		store := open(t, vfs.NewMem())
+		part, most := newTexts(), 0
+		checkpointer := store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour})
+		for round := range 150 {
+			for incarnation := range uint64(100) {
+				part.set(incarnation, fmt.Sprint(round))
+			}
+			checkpointer.begun = time.Now().Add(-age)
+			require.NoError(t, checkpointer.Save(t.Context()))
+			most = max(most, checkpointer.stored)
 		}
-		require.NoError(t, checkpointer.Save(t.Context()))
+		require.Equal(t, (growth+1+slack/100)*100, most)
+		require.Equal(t, 150, part.settled)
+		require.NoError(t, checkpointer.Stop(t.Context(), nil))
+		require.NoError(t, store.Close())
 	}
-	require.Less(t, checkpointer.stored, 3*100+slack)
-	require.Equal(t, 300, part.settled)
-	require.NoError(t, checkpointer.Stop(t.Context(), nil))
 }
 
 // More rows than one section holds, and rows that are long, are divided.
@@ -326,8 +331,9 @@ func TestForeignStore(t *testing.T) {
 
 // FuzzSection reads sections of any bytes: they are refused, or can be written again.
 func FuzzSection(f *testing.F) {
-	stream, err := table([]uint64{1, 2}, []string{"a", "b"}).encode()
-	require.NoError(f, err)
+	var buffer bytes.Buffer
+	require.NoError(f, table([]uint64{1, 2}, []string{"a", "b"}).encode(&buffer))
+	stream := buffer.Bytes()
 	for _, s := range []checkpoint.Section{{}, {Gone: []uint64{1, 2}}, {Rows: stream}, {Departed: stream}} {
 		data, err := s.Encode()
 		require.NoError(f, err)

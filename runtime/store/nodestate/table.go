@@ -6,7 +6,6 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/ipc"
-	"github.com/apache/arrow-go/v18/arrow/memory"
 
 	"nervix/runtime/columnar"
 	"nervix/runtime/columnar/arrowipc"
@@ -51,18 +50,15 @@ func (t Table) slice(from, to int) Table {
 	return Table{Schema: t.Schema, Columns: columns}
 }
 
-// encode writes the rows as an Arrow stream; nothing for none.
-func (t Table) encode() ([]byte, error) {
-	if t.Rows() == 0 {
-		return nil, nil
-	}
-	var stream bytes.Buffer
-	writer := ipc.NewWriter(&stream, ipc.WithSchema(t.Schema))
+// encode replaces what a buffer holds by the rows as an Arrow stream.
+func (t Table) encode(stream *bytes.Buffer) error {
+	stream.Reset()
+	writer := ipc.NewWriter(stream, ipc.WithSchema(t.Schema))
 	err := writer.Write(array.NewRecordBatch(t.Schema, t.Columns, int64(t.Rows())))
 	if closed := writer.Close(); err == nil {
 		err = closed
 	}
-	return stream.Bytes(), err
+	return err
 }
 
 // shapeError tells that rows have other columns than their owner reads.
@@ -108,12 +104,11 @@ func IntegerSchema(names ...string) *arrow.Schema {
 func IntegerColumns(width int, cells []int64) []arrow.Array {
 	columns := make([]arrow.Array, width)
 	for column := range columns {
-		builder := array.NewInt64Builder(memory.DefaultAllocator)
-		builder.Reserve(len(cells) / width)
-		for at := column; at < len(cells); at += width {
-			builder.UnsafeAppend(cells[at])
+		values := make([]int64, len(cells)/width)
+		for row := range values {
+			values[row] = cells[row*width+column]
 		}
-		columns[column] = builder.NewArray()
+		columns[column] = columnar.Fixed(arrow.PrimitiveTypes.Int64, len(values), nil, arrow.GetBytes(values))
 	}
 	return columns
 }
