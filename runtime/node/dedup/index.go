@@ -64,6 +64,9 @@ func (x Index) Candidates(hash uint64) iter.Seq[*uint32] {
 	}
 }
 
+// Touch reads from where the search for a hash begins. The caller must use the result, or nothing is read.
+func (x Index) Touch(hash uint64) uint32 { return x.bucket(hash).passed }
+
 // All yields where it has the numbers of all keys.
 func (x Index) All(yield func(*uint32) bool) {
 	for i := range x {

@@ -155,7 +155,9 @@ func (j *join) store(ctx context.Context, r *operator.Rows, key []arrow.Array, d
 		horizon = max(horizon, j.released+1)
 	}
 	var failed []program.RowError
-	for i, id := range rows.Add(table.Arrivals{Columns: j.kept(r), Branches: r.Keys, Selection: r.Frame.Selection, Key: key}) {
+	ids := rows.Add(table.Arrivals{Columns: j.kept(r), Branches: r.Keys, Selection: r.Frame.Selection, Key: key})
+	for i, id := range ids {
+		rows.Expect(rows, ids, i)
 		row, at := rows.At(id), batch.RowAt(r.Frame.Selection, i)
 		if r.Low[at] <= r.Frame.Now {
 			j.latest[j.side] = max(j.latest[j.side], r.Low[at])

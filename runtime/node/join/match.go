@@ -37,6 +37,7 @@ func (j *join) pair(ctx context.Context) (finished bool) {
 		if j.cursor.row != serial {
 			j.cursor = cursor{row: serial}
 		}
+		j.rows[1-side].ExpectQueue(j.rows[side], &j.unpaired[side])
 		if !j.pairRow(ctx, side, id) {
 			return false
 		}
@@ -95,6 +96,9 @@ func (j *join) release(ctx context.Context) (finished bool) {
 	for id, at := waiting.First(rows); id != 0 && (at < before || before == math.MaxInt64); id, at = waiting.First(rows) {
 		if j.results.spent() {
 			return false
+		}
+		if j.table != nil {
+			j.table.ExpectQueue(rows, waiting)
 		}
 		waiting.Pop()
 		row := rows.At(id)

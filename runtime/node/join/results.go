@@ -143,7 +143,8 @@ func (j *join) sendReleased(ctx context.Context) {
 	if len(results.late) > 0 {
 		j.fail(ctx, left, results.late, errLate)
 	}
-	for _, id := range results.ended {
+	for i, id := range results.ended {
+		j.rows[left].Expect(j.rows[left], results.ended, i)
 		j.rows[left].Remove(id)
 		j.earliest = none
 	}

@@ -75,6 +75,7 @@ func (j *join) forget(now int64) {
 	case j.plan.Match == revision.JoinMatchWithin:
 		rows, waiting, before := j.rows[right], &j.waiting[right], behind(j.horizon, j.plan.Before)
 		for id, at := waiting.First(rows); id != 0 && at < before; id, at = waiting.First(rows) {
+			rows.ExpectQueue(rows, waiting)
 			rows.Remove(id)
 		}
 	case j.plan.Match == revision.JoinMatchAsof:

@@ -25,6 +25,29 @@ func (r *Rows) rootOf(of *Rows, id ID) *uint32 {
 	return nil
 }
 
+// Nearly each search of a large index misses the cache of the processor. It can wait for many such misses at once, if no
+// other work lies between them. So the index is touched for lookAhead keys before they are searched.
+const lookAhead = 64
+
+// Expect prepares the searches for the keys of some rows, in a loop that has come to the one at a place. They may be of any
+// set of the same ledger.
+func (r *Rows) Expect(of *Rows, ids []ID, at int) {
+	if at%lookAhead == 0 {
+		for _, id := range ids[at:min(at+lookAhead, len(ids))] {
+			r.touched += r.index.Touch(spread(of.At(id).hash))
+		}
+	}
+}
+
+// ExpectQueue is Expect for a loop that empties a queue.
+func (r *Rows) ExpectQueue(of *Rows, q *Queue) {
+	if q.head%lookAhead == 0 && !q.heapFirst() {
+		for _, e := range q.run[q.head:min(q.head+lookAhead, len(q.run))] {
+			r.touched += r.index.Touch(spread(of.At(e.id).hash))
+		}
+	}
+}
+
 func (r *Rows) rehash() {
 	before := r.index
 	r.index = dedup.NewIndex(r.keys)

@@ -69,6 +69,7 @@ type Rows struct {
 	unsaved   Queue
 	index     dedup.Index // of the roots of the keys
 	keys      int
+	touched   uint32 // means nothing; see Expect
 	scratch   chunk
 	added     []ID
 	ascending []int32
