@@ -294,6 +294,33 @@ func TestAJoinGoesOnWithOtherColumnsAndAfterAStartAt(t *testing.T) {
 	require.Equal(t, []string{"1 11 kept"}, j.reach(0, 201))
 }
 
+func TestFilesWaitWhileTheOtherSideOfAJoinReadsFiles(t *testing.T) {
+	j := newJoining(t, revision.Join{Match: within})
+	j.load(left, 10, func(id int64) (key, at int64) { return id, 0 })
+	require.False(t, j.wish().Ample)
+	j.load(left, 100_000, func(id int64) (key, at int64) { return id, 0 })
+	require.True(t, j.wish().Ample)
+
+	files, other := watermark.New(j.clock, true), watermark.New(j.clock, true)
+	files.List()
+	s, wish := newSides(j.task, &revision.Join{Match: within}, 1), operator.Wish{}
+	j.task.upstream.Store(&upstream{sources: []watermark.Progress{files}})
+	s.right.Store(&upstream{sources: []watermark.Progress{files, other}})
+	paused := func(after time.Duration, rights uint64) [2]bool {
+		wish.Rows[right] += rights
+		j.clock.Time += int64(after)
+		s.noteRows(j.clock.Time, &wish)
+		return [2]bool{s.pauses(left, &wish), s.pauses(right, &wish)}
+	}
+	wish.Ample = true
+	require.Zero(t, paused(0, 1), "one source has no files")
+	other.List()
+	require.Equal(t, [2]bool{left: true}, paused(usualProbe-1, 0))
+	require.Zero(t, paused(1, 0), "the right side has stopped")
+	wish.Ample = false
+	require.Zero(t, paused(0, 1))
+}
+
 // eventBytes are those of the columns of a numbered event.
 const eventBytes = 4 + 1 + 8 + 8 + 4 + 16
 

@@ -64,6 +64,9 @@ type side struct {
 	slowest string
 	// paused tells that the last barrier has asked for a pause.
 	paused bool
+	// reading is what noteRows has found. It ends at the time calm, unless further rows come.
+	reading bool
+	calm    int64
 }
 
 // trip is the last barrier of a kind through a side.
@@ -86,7 +89,7 @@ func newSides(task *Task, plan *revision.Join, leftInputs int) *sides {
 	s := &sides{task: task, plan: plan, leftInputs: leftInputs, latest: map[int64]int64{}, lastRows: watermark.None}
 	s.right.Store(task.upstream.Load())
 	for i := range s.each {
-		s.each[i] = side{shown: operator.SideTime{Time: watermark.None, CaughtUp: watermark.None}, reached: watermark.None, mark: watermark.None}
+		s.each[i] = side{shown: operator.SideTime{Time: watermark.None, CaughtUp: watermark.None}, reached: watermark.None, mark: watermark.None, calm: watermark.None}
 	}
 	return s
 }
@@ -181,22 +184,38 @@ func (s *sides) pausingDue(i int, wish *operator.Wish) int64 {
 		return forever
 	case at.paused != s.pauses(i, wish):
 		return last.rested
-	case wish.Over:
+	case wish.Over || at.paused:
 		return max(last.rested, clock.Add(last.sent, s.span(briskProbe)))
 	}
 	return forever
 }
 
-func (s *sides) pauses(i int, wish *operator.Wish) bool { return wish.Over && wish.Larger == i }
+func (s *sides) pauses(i int, wish *operator.Wish) bool {
+	return wish.Over && wish.Larger == i || s.each[1-i].reading
+}
+
+// noteRows finds the sides that are reading a backlog of files. If the other side has files too, it loses nothing by waiting
+// for that, and its rows need not be stored and saved meanwhile.
+func (s *sides) noteRows(now int64, wish *operator.Wish) {
+	files := wish.Ample && s.from(operator.Left).files() && s.from(operator.Right).files()
+	for i := range s.each {
+		at := &s.each[i]
+		if wish.Rows[i] != s.rows[i] {
+			at.calm = clock.Add(now, s.span(usualProbe))
+		}
+		at.reading = files && now < at.calm
+	}
+	if wish.Rows != s.rows || s.lastRows == watermark.None {
+		s.rows, s.lastRows = wish.Rows, now
+	}
+}
 
 func (s *sides) Read(now int64, wish *operator.Wish) (times [2]operator.SideTime) {
 	if s.ended {
 		s.told = true
 		return [2]operator.SideTime{{Time: forever, CaughtUp: forever}, {Time: forever, CaughtUp: forever}}
 	}
-	if wish.Rows != s.rows || s.lastRows == watermark.None {
-		s.rows, s.lastRows = wish.Rows, now
-	}
+	s.noteRows(now, wish)
 	for i := range s.each {
 		at := &s.each[i]
 		b := s.take(&at.timing, i, now)

@@ -181,6 +181,14 @@ func (u *upstream) add(s Source) {
 // dated reports whether all rows have the times that their sources have read from them.
 func (u *upstream) dated() bool { return len(u.sources) > 0 && !u.arrivals && !u.redated }
 
+// files reports whether all sources read files on this cluster node.
+func (u *upstream) files() bool {
+	return len(u.sources) > 0 && !slices.ContainsFunc(u.sources, func(source watermark.Progress) bool {
+		local, is := source.(*watermark.Source)
+		return !is || !local.Lists()
+	})
+}
+
 // ownTimes reports whether the latest row of a window does not tell how far a source has come, because there is more than
 // one ingestor or the row has another time. An endpoint has a source on each cluster node.
 func (u *upstream) ownTimes() bool {

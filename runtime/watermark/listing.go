@@ -9,8 +9,14 @@ type Listing struct {
 // List is called before the connector asks its store. From the first call on, the watermark moves only by Read and SettleTo.
 func (s *Source) List() Listing {
 	l := Listing{of: s}
-	s.update(func() { s.surveyed, s.finished, l.asked, l.bound = true, false, s.at, s.idle() })
+	s.update(func() { s.surveyed, s.listed, s.finished, l.asked, l.bound = true, true, false, s.at, s.idle() })
 	return l
+}
+
+// Lists reports whether the source has called List.
+func (s *Source) Lists() (listed bool) {
+	s.update(func() { listed = s.listed })
+	return listed
 }
 
 // Found tells that there are records to read.

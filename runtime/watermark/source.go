@@ -79,6 +79,8 @@ type Source struct {
 	given    int64 // no watermark that was given so far is later
 	// finished tells that no record will come any more.
 	finished bool
+	// listed tells that it reads files.
+	listed bool
 }
 
 // pace tells a delayed stream from a backlog. Both keep a source busy with old rows, but the times of the stream

@@ -59,6 +59,9 @@ func (g *gauges) add(families *metric.Families, s operator.JoinStanding) {
 	g.added = s
 }
 
+// ampleBuffer is the size of operator.Wish.Ample.
+const ampleBuffer = 8 << 20
+
 // bufferLimit is an eighth of the memory, divided among the partitions of a step on this node; 0 for none.
 func bufferLimit(env *operator.Environment, step revision.Identity) int64 {
 	if env.Budget == nil {
@@ -80,6 +83,7 @@ func (j *join) show() {
 		shares[right] = shares[right] / rights * (rights - s.Keys) // versions are taken to be alike in size
 	}
 	s.BufferRows, s.BufferBytes = s.Waiting+rights-s.Keys, shares[left]+shares[right]
+	j.wish.Ample = s.BufferBytes > ampleBuffer
 	if j.wish.Over, j.wish.Larger = s.Limit > 0 && s.BufferBytes > s.Limit, left; shares[right] > shares[left] {
 		j.wish.Larger = right
 	}

@@ -47,6 +47,8 @@ type Wish struct {
 	// Over tells that the buffer is above its limit. Larger is the side with the larger share, whose sources shall pause.
 	Over   bool
 	Larger int
+	// Ample tells that the buffer is large enough to let files wait for each other.
+	Ample bool
 }
 
 // Joining is a transform that shows how its join stands.
