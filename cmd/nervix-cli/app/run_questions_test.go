@@ -101,6 +101,13 @@ CREATE JUNCTION j FROM r WHERE (coalesce(pin, '4711') AS I64) > 7 INTO typed SET
 	require.Contains(t, fails("g.nspl", "j.json", "--output", "json"), `"in":"junction 'j'","file":"j.json","line":3`)
 }
 
+func TestAnErrorMasksTheConstantsOfAHeader(t *testing.T) {
+	const graph = `CREATE RELAY r (a STRING); CREATE CLIENT c TYPE KAFKA CONFIG {'bootstrap.servers' = '127.0.0.1:9092'};
+CREATE EMITTER e FROM r TO KAFKA c TOPIC t ENCODE JSON INVOKE write_header('login', concat('hunter', (a AS I64) AS STRING));`
+	_, errs := newDesk(t, map[string]string{"g.nspl": graph, "a.jsonl": `{"a":"x"}`}).ends(1, "", "run", "g.nspl", "a.jsonl")
+	require.Contains(t, errs, "a.jsonl, line 1: emitter 'e': error[cast_failed]: cannot cast value to I64, in the header 'login' = concat('…', ")
+}
+
 func TestAFailureOfAllRowsIsToldOnce(t *testing.T) {
 	many := func(row string) string { return strings.Repeat(" / "+row, 30) }
 	dated := func(format string) []string {
