@@ -12,7 +12,11 @@ import (
 // mostQuoted bounds the characters of an expression in an error, which every failed row repeats.
 const mostQuoted = 200
 
-var number = regexp.MustCompile(`\b\d[\d.]*`)
+var (
+	number = regexp.MustCompile(`\b\d[\d.]*`)
+	// textOrBracket finds the round brackets outside of strings.
+	textOrBracket = regexp.MustCompile(`'[^']*'|"[^"]*"|[()]`)
+)
 
 // quote returns an expression as row errors name it. Its constants are masked where they may be confidential: beside a
 // sensitive value, and where the caller says so, as for the headers and paths that often hold credentials.
@@ -46,12 +50,34 @@ func spelled(e typing.Expression, masked bool) string {
 		}
 		return true
 	})
-	text := grammar.RenderExpr(written)
-	if strings.HasPrefix(text, "(") { // only an operator begins so, and it ends with the other one
-		text = text[1 : len(text)-1]
-	}
+	text := unwrapped(grammar.RenderExpr(written))
 	if masked {
 		return number.ReplaceAllString(text, "…")
 	}
 	return text
+}
+
+// unwrapped takes the brackets from the operators that are a whole expression or argument.
+func unwrapped(text string) string {
+	var open []int
+	idle := map[int]bool{}
+	for _, found := range textOrBracket.FindAllStringIndex(text, -1) {
+		if at := found[0]; text[at] == '(' {
+			open = append(open, at)
+		} else if text[at] == ')' && len(open) > 0 {
+			from := open[len(open)-1]
+			open = open[:len(open)-1]
+			begins := from == 0 || text[from-1] == '(' || strings.HasSuffix(text[:from], ", ")
+			if begins && (at+1 == len(text) || text[at+1] == ')' || text[at+1] == ',') {
+				idle[from], idle[at] = true, true
+			}
+		}
+	}
+	var kept strings.Builder
+	for at, letter := range text {
+		if !idle[at] {
+			kept.WriteRune(letter)
+		}
+	}
+	return kept.String()
 }

@@ -18,7 +18,7 @@ func TestTotalsOfAFile(t *testing.T) {
 	try(t, map[string]trial{
 		"by a key":         {"a.csv", rows, csv("--by", "k"), 0, "k,count / b,1 / a,3 / ,1", nil},
 		"of all":           {"a.csv", rows, csv("--set", "s = sum(v), m = median(v), d = count(DISTINCT k), e = count(distinct(v))"), 0, "s,m,d,e / 17,4.5,2,4", nil},
-		"ranked":           {"a.csv", rows, csv("--by", "k", "--set", "s = sum(v)", "--order", "s desc", "--limit", "2"), 0, "k,s / ,7 / a,5", nil},
+		"ranked":           {"a.csv", rows, csv("--by", "k", "--set", "s = sum(v)", "--order", "s desc", "--limit", "2"), 0, "k,s / ,7 / a,5", []string{"null in SQL"}},
 		"nulls come last":  {"a.csv", rows, csv("--by", "k", "--order", "k DESC"), 0, "k,count / b,1 / a,3 / ,1", nil},
 		"a key that fails": {"a.csv", rows, csv("--by", "k", "--order", "6 / (count - 3), k"), 1, "k,count / b,1 / ,1", []string{"by zero"}},
 		"of a list":        {"a.json", `{"v":[1,2]} / {"v":[3]}`, csv("--set", "s = sum(v)", "--fields", "s"), 0, "s / 3 / 3", nil},

@@ -87,7 +87,7 @@ CREATE JUNCTION j FROM r WHERE (coalesce(pin, '4711') AS I64) > 7 INTO typed SET
 		fails(append(append(texts, both...), "c.csv", "d.csv")...))
 	require.Equal(t, "c.csv, line 3: "+cast+"WHERE (a AS I64) > 1\n", fails(append(texts, "c.csv", "--where", "(a AS I64) > 1")...))
 	require.Equal(t, "c.csv, line 5: "+cast+"s = max(b AS I64)\n", fails(append(texts, "c.csv", "--set", "n = count(a), s = max(b AS I64)")...))
-	require.Equal(t, "c.csv, line 3: "+cast+"t = from_epoch(a AS I64, 's')\n", fails(append(texts, "c.csv", "--time", "t", "--set", "t = from_epoch(a AS I64, 's')", "--window", "1h")...))
+	require.Equal(t, "c.csv, line 3: "+cast+"t = from_epoch(a AS I64)\n", fails(append(texts, "c.csv", "--time", "t", "--set", "t = from_epoch(a AS I64)", "--window", "1h")...))
 	require.Equal(t, "a group: error[division_by_zero]: division by zero, in s = count(*) % 0\n", fails("d.csv", "--header", "--set", "s = count(*) % 0"))
 	d.ends(0, "", append(flags("run", "c.csv", "--out", "c.parquet"), texts...)...)
 	require.Contains(t, fails(append(both, "c.parquet")...), "c.parquet, row 3: "+cast+"q = b AS I64")

@@ -82,7 +82,7 @@ func (s *route) check(flag, text string, clause *clauses.Clause, check checker) 
 	if err != nil {
 		return "", nil, &Mistake{flag, text, unknownPath(text, err)}
 	}
-	if model.WalkExpression("", expression, s.respell); flag == "--order" || flag == "--having" {
+	if model.WalkExpression("", expression, s.respell); clause != s.set && clause != clauses.IngestorWhere {
 		readOutput(expression)
 	} else {
 		s.Qualify(expression)
@@ -126,7 +126,7 @@ func unknownPath(text string, err error) error {
 	return err
 }
 
-// noteSums tells of the columns whose sums sumFromZero may change.
+// noteSums tells of the columns whose sums sumFromZero may change, unless a count shows which groups have no value.
 func (s *route) noteSums(e model.Expression) {
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
 		call, is := part.(*model.Call)
@@ -137,7 +137,9 @@ func (s *route) noteSums(e model.Expression) {
 			return true
 		}
 		for _, at := range s.columnsOf(call.Arguments) {
-			if column := &s.drawn.short.columns[at]; column.Sparse && (len(s.groups) > 0 || s.drawn.short.Windowed() || column.Undecided()) {
+			column := &s.drawn.short.columns[at]
+			counted := strings.Contains(s.drawn.input.flatten(strings.Join(s.drawn.short.Set, ",")), "count("+column.field+")")
+			if column.Sparse && !counted && (len(s.groups) > 0 || s.drawn.short.Windowed() || column.Undecided()) {
 				s.drawn.remark("the sum of a group whose '%s' is always null is 0 here, and null in SQL; sum(coalesce(%[1]s, 0)) confirms that", column.field)
 			}
 		}
