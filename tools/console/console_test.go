@@ -53,8 +53,14 @@ func TestGraph(t *testing.T)      { onOne(t, "graph", "") }
 func TestRows(t *testing.T)       { onOne(t, "rows", "") }
 func TestChange(t *testing.T)     { onOne(t, "change", "") }
 func TestLayout(t *testing.T)     { onOne(t, "layout", "") }
+func TestRealSize(t *testing.T)   { onOne(t, "size", "") }
 func TestAccess(t *testing.T)     { onOne(t, "access", password) }
 func TestScreens(t *testing.T)    { onOne(t, "screens", password) }
+
+func TestWithoutABrowser(t *testing.T) {
+	prepare(t)
+	run(t, "pure", setting{}, nil)
+}
 
 func TestUnderLoad(t *testing.T) {
 	if *load == 0 {

@@ -35,7 +35,7 @@ test('users, rights and tokens are managed by statements that are shown', async 
   await says(await enter(page, 'SHOW TOKENS;'), /CREATE TOKEN deploy[^]*deploy user=ann/);
   assert.ok(!(await page.content()).includes(token));
 
-  await part(await visit(t, '', { user: 'ann', password: `it's "quoted"` }), 'junction large').waitFor();
+  await part(await visit(t, 'graph?domain=shop', { user: 'ann', password: `it's "quoted"` }), 'junction large').waitFor();
   const other = await visit(t, '', { user: '', password: token });
   await says(other.getByRole('banner'), /\bann\b/);
   await button(page.getByRole('table', { name: 'Tokens' }), 'Drop…').click();

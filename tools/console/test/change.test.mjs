@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { everyKind, order, shop } from './graphs.mjs';
-import { apply, button, cli, confirm, editor, enter, feed, intercept, part, post, repository, rewrite, run, says, scratch, screen, startSink, summary, textOf, until, visit } from './support.mjs';
+import { eightLines, everyKind, order, shop } from './graphs.mjs';
+import { apply, button, cli, confirm, edited, editor, enter, feed, intercept, part, pick, post, repository, rewrite, run, says, scratch, screen, startSink, summary, textOf, until, visit } from './support.mjs';
 
 const draft = (page) => page.getByRole('status', { name: 'Draft' });
-const filtered = (text) => text.replace('DECODE USING orders_in', 'DECODE USING orders_in FILTER WHERE input.amount > 0.0');
+const filtered = (text) => text.replace(' INTO orders;', ' FILTER WHERE amount > 0.0 INTO orders;');
 
 async function editing(t, domain, more = '', options = {}) {
   const sink = await startSink(t);
@@ -31,11 +31,55 @@ test('a mistake is marked while typing, completion mends it, and the draft graph
 
   await page.reload();
   await part(page, 'junction audit, \\+ new').waitFor();
-  await part(page, 'deduplicator once').click();
+  await pick(page, 'deduplicator once');
   await page.keyboard.type('/*here*/');
   await says(editor(page), /\/\*here\*\/CREATE \w* ?DEDUPLICATOR once/);
   await button(page, 'Discard draft').click();
   await says(draft(page), /no changes/);
+});
+
+test('a file of 8 lines comes back as it is, a new field takes one edit, and the commit stores the text', async (t) => {
+  const text = eightLines('eight');
+  await apply(text);
+  const page = await visit(t, 'edit?domain=eight');
+  await says(draft(page), /no changes/);
+  assert.equal(await edited(page), text);
+  assert.equal(text.trimEnd().split('\n').length, 8);
+
+  await editor(page).press('Control+Home');
+  for (let at = 0; at < text.indexOf(') INTO orders'); at++) await page.keyboard.press('ArrowRight');
+  await page.keyboard.insertText(', note STRING OPTIONAL');
+  await button(page, 'Review').click();
+  await part(page, 'relay fresh, ~ changed').waitFor();
+  await says(summary(page), /^The whole domain pauses/);
+  for (const box of await page.getByRole('checkbox').all()) await box.check();
+  await button(page, 'Commit').click();
+  await says(summary(page), /^Committed/);
+  assert.match(await run('SHOW CREATE SCHEMA rest;', 'eight'), /note STRING OPTIONAL/);
+  const longer = text.replace('amount F64', '$&, note STRING OPTIONAL');
+  await screen(page, 'Edit');
+  await says(draft(page), /no changes/);
+  assert.equal(await edited(page), longer);
+
+  // A comment needs no review, and a change by other means ends the text.
+  await rewrite(page, (before) => before.replace('the bank', 'the till'));
+  await button(page, 'Save').click();
+  await says(draft(page), /no changes/);
+  assert.equal(JSON.parse(await run('SHOW TEXT FORMAT JSON;', 'eight')).text, longer.replace('the bank', 'the till'));
+  await run('DROP JUNCTION small;', 'eight');
+  await page.getByText(/This is the short form/).waitFor();
+  assert.doesNotMatch(await edited(page), /the till|JUNCTION small|FLUSH/);
+});
+
+test('the review begins with what is discarded, and folds equal differences', async (t) => {
+  await apply(eightLines('folded'));
+  const page = await visit(t, 'edit?domain=folded');
+  await rewrite(page, (text) => text.replace('amount F64', '$&, note STRING OPTIONAL').replaceAll('50 MESSAGES', '20 MESSAGES'));
+  await button(page, 'Review').click();
+  const cards = page.locator('.statements > li');
+  await says(cards.first(), /^REPLACE WINDOW PROCESSOR sums\s+discards/);
+  await says(cards.last(), /note STRING OPTIONAL[^]*The same difference in 5 more definitions/);
+  assert.equal(await cards.count(), 2);
 });
 
 test('the steps drawn as waiting are those that the commit paused', async (t) => {
@@ -43,13 +87,13 @@ test('the steps drawn as waiting are those that the commit paused', async (t) =>
   feed(t, '/paused', 500, order);
   await rewrite(page, filtered);
   await button(page, 'Review').click();
-  await says(summary(page), /^\d+ steps wait, about [\d.]+ rows\/s\. \d+ steps go on\.$/);
+  await says(summary(page), /^\d+ steps? waits?, about [\d.]+ rows\/s\. \d+ steps go on\.$/);
   await says(page.getByRole('complementary'), /orders_in REJECT Senders are told to try again[^]*\+.*FILTER WHERE/);
   await part(page, 'ingestor orders_in, ~ changed, waits').waitFor();
   const drawn = await page.getByRole('button', { name: /, waits/ }).evaluateAll((parts) => parts.map((each) => each.dataset.part));
   const [id] = /^\S+(?=.*domain=paused state=OPEN)/m.exec(await run('SHOW TRANSACTIONS;'));
   await button(page, 'Commit').click();
-  await says(summary(page), new RegExp(`^Committed. ${drawn.length} steps waited for at most \\d+ m?s.$`));
+  await says(summary(page), new RegExp(`^Committed. ${drawn.filter((each) => !each.startsWith('relay.')).length} steps? waited for at most \\d+ m?s.$`));
 
   const { report } = JSON.parse(await run(`DESCRIBE TRANSACTION '${id}' FORMAT JSON;`));
   const paused = report.steps.flatMap(({ engagements }) => engagements).flatMap((engagement) => engagement.paused).map(({ kind, name }) => `${kind}.${name}`);
@@ -81,7 +125,7 @@ test('lost state must be ticked, and Revert changes nothing', async (t) => {
 });
 
 test('what another has changed is not overwritten', async (t) => {
-  const [page] = await editing(t, 'shared');
+  const [page, sink] = await editing(t, 'shared');
   await rewrite(page, (text) => text.replace('100.0', '250.0'));
   await button(page, 'Review').click();
   await says(summary(page), /Nothing pauses/);
@@ -91,6 +135,9 @@ test('what another has changed is not overwritten', async (t) => {
   assert.match(await run('SHOW CREATE JUNCTION large;', 'shared'), /100\.0/);
   assert.doesNotMatch(await run('SHOW TRANSACTIONS;'), /domain=shared state=OPEN/);
   await button(page, 'Back').click();
+  // A statement has ended the applied text, so only what it changed is shown.
+  await says(page.getByRole('group', { name: 'What has changed' }), /^\+ CREATE RELAY theirs [^\n]*$/);
+  await apply(shop('shared', sink.url).replace('CREATE CLIENT', 'CREATE RELAY theirs (n I64);\n$&'));
   await says(page.getByRole('textbox', { name: 'The domain now' }), /CREATE RELAY theirs/);
   await says(page.getByRole('textbox', { name: 'Your draft' }), /250\.0/);
   await button(page, 'Take this into the draft').first().press('Enter');
@@ -227,9 +274,9 @@ test('each kind of model shows its own difference, although they share a name', 
   await rewrite(page, () => everyKind(2));
   await button(page, 'Review').click();
   await says(summary(page), /Nothing pauses/);
-  const cards = await page.locator('.statements li').evaluateAll((all) => all.map((card) => [card.querySelector('code').textContent, [...card.querySelectorAll('.diff span')].map((line) => line.textContent)]));
+  const cards = await page.locator('.statements .statement').evaluateAll((all) => all.map((card) => [card.querySelector('code').textContent, [...card.querySelectorAll('.diff span')].map((line) => line.textContent)]));
   const title = ({ kind, name }) => `REPLACE ${kind.replace(/wire (\w+)/, '$1 wire').toUpperCase()} ${name}`;
-  assert.deepEqual(cards, [['DROP ENDPOINT x', []], ['DROP VHOST x', []], ...changes.map((change) => [title(change), change.diff])]);
+  assert.deepEqual(cards.toSorted(), [['DROP ENDPOINT x', []], ['DROP VHOST x', []], ...changes.map((change) => [title(change), change.diff])].toSorted());
 });
 
 test('Stop, Start and the review name the rows of materialized relays, and only a tick discards them', async (t) => {
@@ -245,7 +292,7 @@ test('Stop, Start and the review name the rows of materialized relays, and only 
   assert.match(await stored(), /"id":1[^]*"id":2/);
 
   await run('STOP;', 'tables');
-  await rewrite(page, (text) => `${text}START;`);
+  await says(draft(page), /^1 change$/); // The text has its START.
   await button(page, 'Review').click();
   await page.getByRole('checkbox', { name: /relay prices: 2 retained rows/ }).waitFor();
   assert.ok(await button(page, 'Commit').isDisabled());

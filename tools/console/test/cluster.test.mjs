@@ -83,12 +83,15 @@ test('a part on a silent node shows no answer', async (t) => {
   feed(t, '/silent', 300, order, { node: leader });
   const page = await visit(t, 'graph?domain=silent', { node: leader, ...ann });
   await button(page, 'Owner').click();
-  await part(page, 'deduplicator once, [1-9][\\d.]*/s').waitFor();
+  await part(page, 'deduplicator once, [1-9].*/s').waitFor();
   await both(page, 'three-owners');
   await control('freeze', far.owners[0]);
   try {
     await part(page, `${far.kind} ${far.name}, (! cause, )?no answer`).waitFor();
     await both(page, 'three-silent');
+    await screen(page, 'Domains');
+    await says(page.getByRole('row', { name: /^silent/ }), /no answer|and \d more/);
+    await both(page, 'three-domains');
     await screen(page, 'Cluster');
     await page.getByText('2 of 3 voters answer: one more loss stops changes.').waitFor();
     await both(page, 'three-cluster');
@@ -105,7 +108,7 @@ test('a commit outlives its leader', async (t) => {
   await run(`CORDON NODE ${leader.name};`);
   await apply(shop('killed', sink.url));
   const page = await visit(t, 'edit?domain=killed', { node: follower, ...ann });
-  await rewrite(page, (text) => text.replace('DECODE USING orders_in', 'DECODE USING orders_in FILTER WHERE input.amount > 0.0'));
+  await rewrite(page, (text) => text.replace(' INTO orders;', ' FILTER WHERE amount > 0.0 INTO orders;'));
   // The commit waits for the drain.
   sink.stall();
   feed(t, '/killed', 100, order, { node: follower });

@@ -27,7 +27,7 @@ test('a first visit leads to a running example within a minute', async (t) => {
 });
 
 test('the page outlives a restart of its server', async (t) => {
-  const page = await visit(t);
+  const page = await visit(t, 'graph?domain=shop');
   const connection = page.getByRole('status', { name: 'Connection' });
   await says(connection, /node-1 · live/);
   await part(page, 'relay orders').click();

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { order, shop } from './graphs.mjs';
-import { apply, button, feed, part, post, rateIn, run, says, startSink, until, visit } from './support.mjs';
+import { fillStateful, order, shop, stateful } from './graphs.mjs';
+import { apply, button, feed, part, pick, post, rateIn, run, says, setting, startSink, until, visit } from './support.mjs';
 
 const places = (page) => page.locator('[data-part]').evaluateAll((parts) => parts.map((each) => each.getAttribute('transform')));
 
@@ -16,7 +16,7 @@ test('a known rate is shown within 5 %, and a stalled sink is named within 3 s',
   const truthful = async () => {
     near(await part(page, 'ingestor orders_in').locator('title').textContent(), 2000);
     near(await part(page, 'emitter to_db').locator('title').textContent(), 1000);
-    near(await page.locator('[data-label="junction.large relay.big rows"]').textContent(), 1000);
+    near((await part(page, 'junction large').locator('title').textContent()).split('→')[1], 1000);
   };
   // It must hold for two seconds on end, not by the luck of one reading.
   await until(async () => {
@@ -32,9 +32,9 @@ test('a known rate is shown within 5 %, and a stalled sink is named within 3 s',
   t.diagnostic(`the sink was named after ${Math.round(took)} ms`);
   assert.ok(took < 3000, `it took ${took} ms`);
   await findings.getByRole('link', { name: 'Show to_db' }).click();
-  await says(page.getByRole('complementary', { name: 'Details' }), /\d+ % for its sink/);
+  await says(page.getByRole('complementary', { name: 'Details' }), /\d+ % for its sink[^]*1 batch, full/);
   await part(page, 'emitter to_db, ! cause').waitFor();
-  await part(page, 'relay big, 1/1').waitFor();
+  await part(page, 'relay big, 1 queued').waitFor();
   await part(page, 'emitter to_db, ! cause, 0/s').waitFor();
   assert.deepEqual(await places(page), before, 'traffic moves nothing');
   sink.resume();
@@ -65,7 +65,7 @@ test('a part that fails on its rows is named, and markup in its error is text', 
   await apply("CREATE DOMAIN marked; CREATE INGESTOR notes_in FROM ENDPOINT '/marked' DECODE JSON STRICT (n I64) INTO notes; START;");
   feed(t, '/marked', 20, (n) => ({ n, '<img src=x onerror=alert(1)>': 1 }), { millis: 400 }); // A lull ends a burst, and then it is reported.
   const page = await visit(t, 'graph?domain=marked');
-  await page.getByRole('link', { name: 'Show the errors of notes_in' }).click();
+  await page.getByRole('link', { name: 'Show notes_in' }).click();
   await says(page.getByRole('complementary', { name: 'Details' }), /<img src=x onerror=alert\(1\)>[^]*Last reported at \d/);
   await page.getByRole('tab', { name: /^Errors/ }).click();
   await says(page.getByRole('row', { name: /notes_in/ }), /<img src=x onerror=alert\(1\)>/);
@@ -79,7 +79,7 @@ test('a link, the table and a change all show the same graph', async (t) => {
   assert.equal(await part(page, 'junction large').getAttribute('aria-pressed'), 'true');
   await run('CREATE RELAY late SCHEMA big UNBRANCHED;', 'linked');
   await part(page, 'relay late').waitFor();
-  await says(page.getByRole('main'), /Steps\s+13/);
+  await says(page.getByRole('main'), /Steps\s+6\b/);
   await button(page, 'Table').click();
   const names = () => page.getByRole('table', { name: 'Steps' }).getByRole('rowheader').allInnerTexts();
   assert.equal((await names()).length, 13);
@@ -88,4 +88,24 @@ test('a link, the table and a change all show the same graph', async (t) => {
   assert.equal((await names())[0], 'to_db');
   await page.getByLabel('Find a step', { exact: true }).fill('relay fa');
   assert.deepEqual(await names(), ['failed']);
+});
+
+test('a window tells its watermark, a table its keys, a join what it waits for, and an endpoint its URL', async (t) => {
+  await apply(stateful('kept'));
+  await fillStateful('kept', post);
+  const page = await visit(t, 'graph?domain=kept&part=window_processor.daily');
+  const details = page.getByRole('complementary', { name: 'Details' });
+  await says(details, /Watermark\s+2020-03-03 12:\d\d:\d\d UTC\s+Lag\s+[\d,]+ days behind the clock\s+Next close\s+2020-03-04 00:00:00 UTC\s+12 h after the watermark\s+Late\s+1 row/);
+  await pick(page, 'join refunding');
+  await says(details, /Waits for\s+rows of refunds_in\s+2 left rows wait/);
+  await pick(page, 'join naming.*, 2 keys');
+  await says(details, /Table\s+2 keys/);
+  await pick(page, 'ingestor sales_in');
+  await says(details, new RegExp(`URL\\s+http://localhost:${setting.nodes[0].http.split(':')[1]}/kept/sales\\n`));
+  await pick(page, 'relay known_shops, 2 keys');
+  await button(details, 'Show the table').click();
+  const table = page.getByRole('group', { name: 'Table of known_shops' });
+  await says(table, /Tea & more/);
+  await page.getByLabel('Find rows').fill('Books');
+  await until(async () => assert.deepEqual(await table.getByRole('cell').filter({ hasText: /./ }).allInnerTexts(), ['{"shop":"b"}', 'Books, "used"', 'b', '9223372036854775807']));
 });

@@ -71,3 +71,45 @@ CREATE INFERENCER x FROM x USING RESOURCE x VERSION 1 FILE 'net.onnx' INPUTS {'x
 CREATE WASM PROCESSOR x FROM x USING RESOURCE x VERSION 1 FILE 'g.wasm' MAX FUEL ${n}000000 MAX MEMORY 16MiB UNBRANCHED TO out ON MESSAGE ERROR LOG ON GLOBAL ERROR LOG;
 CREATE EMITTER x FROM out TO KAFKA x TOPIC t${n} ENCODE USING row INHERIT ALL;
 CREATE PLACEMENT x FROM near TO far PREFER COLOCATION RANK ${n};`;
+
+/** 40 steps: five regions, and a join whose rows go to a window of event time. The emitter ship_south has a sink of its own. */
+export function forty(domain, sink, ownSink) {
+  return regions(domain, sink, 5).replace('CREATE INGESTOR', `CREATE CLIENT depot TYPE HTTP CONFIG {'endpoint' = '${ownSink}'};\n$&`)
+    .replace(/(ship_south .*) ledger PATH '\/'/, "$1 depot PATH '/totals'")
+    .replace('START;', `CREATE INGESTOR plans_in FROM ENDPOINT '/${domain}/plans' DECODE JSON (tenant STRING, plan STRING) INTO plans;
+CREATE JOIN with_plan FROM audited WITH plans ON tenant = right.tenant MATCH LATEST ON MISSING NULL
+  INTO planned INHERIT id, amount SET plan = coalesce(right.plan, 'none');
+CREATE WINDOW PROCESSOR per_minute FROM planned WIDTH 1m DURATION ALIGNED GROUP BY plan INTO minutes SET total = sum(amount);
+START;`);
+}
+
+export const event = (n) => ({ id: n, tenant: `t${n % 3}`, amount: n % 170 });
+
+/** A window of event time, a materialized relay, and a join that waits for its right side. */
+export const stateful = (domain) => `CREATE DOMAIN ${domain};
+CREATE BRANCH by_shop (shop STRING) TTL 1h;
+CREATE INGESTOR sales_in FROM ENDPOINT '/${domain}/sales' DECODE JSON (shop STRING, cents I64, at DATETIME) TIMESTAMP AT at INTO sales;
+CREATE WINDOW PROCESSOR daily FROM sales WIDTH 24h DURATION ALIGNED INTO days SET cents = sum(cents);
+CREATE INGESTOR shops_in FROM ENDPOINT '/${domain}/shops' DECODE JSON (shop STRING, name STRING, visits I64) INTO shops;
+CREATE REINGESTOR keep FROM shops INTO known_shops MATERIALIZED BRANCHED BY by_shop;
+CREATE JOIN naming FROM sales WITH shops ON shop = right.shop MATCH LATEST ON MISSING DROP INTO named INHERIT cents SET name = right.name;
+CREATE INGESTOR refunds_in FROM ENDPOINT '/${domain}/refunds' DECODE JSON (shop STRING, at DATETIME) TIMESTAMP AT at INTO refunds;
+CREATE JOIN refunding FROM sales WITH refunds ON shop = right.shop MATCH WITHIN 48h AFTER ON MISSING DROP INTO refunded INHERIT shop, cents;
+START;`;
+
+/** The second sale is two days late. */
+export async function fillStateful(domain, post) {
+  await post(`/${domain}/shops`, [{ shop: 'a', name: 'Tea & more', visits: 1 }, '{"shop":"b","name":"Books, \\"used\\"","visits":9223372036854775807}']);
+  await post(`/${domain}/sales`, [{ shop: 'a', cents: 250, at: '2020-03-03T12:00:00Z' }]);
+  await post(`/${domain}/sales`, [{ shop: 'b', cents: 100, at: '2020-03-01T12:00:00Z' }]);
+}
+
+export const eightLines = (domain) => `CREATE DOMAIN ${domain};
+-- Orders come from the shop, and each counts once.
+CREATE INGESTOR orders_in FROM ENDPOINT '/${domain}' DECODE JSON (id I64, amount F64) INTO orders;
+CREATE DEDUPLICATOR once FROM orders DEDUPLICATE ON id MAX TIME 1h INTO fresh;
+CREATE JUNCTION large FROM fresh INTO big WHERE amount > 100.0;   -- the limit of the bank
+CREATE JUNCTION small FROM fresh INTO rest WHERE amount <= 100.0;
+CREATE WINDOW PROCESSOR sums FROM big WIDTH 50 MESSAGES STEP 50 MESSAGES INTO sums SET total = sum(amount);
+START;
+`;

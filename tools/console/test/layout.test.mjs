@@ -13,7 +13,7 @@ function flaws() {
   const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
   for (const { element, id, box } of parts) {
     for (const other of parts) if (id < other.id && overlap(box, other.box)) found.push(`${id} overlaps ${other.id}`);
-    for (const text of element.querySelectorAll(':scope > .near > text, :scope > text')) {
+    for (const text of element.querySelectorAll('text:not(.below, .flag *)')) {
       const { left, right, width } = text.getBoundingClientRect();
       if (width > 0 && (left < box.left || right > box.right)) found.push(`${text.textContent} sticks out of ${id}`);
     }
@@ -25,7 +25,7 @@ function flaws() {
     const points = Array.from({ length: Math.ceil(length / 16) }, (_, at) => line.getPointAtLength(at * 16).matrixTransform(matrix));
     for (const { id, box } of parts) if (points.some((point) => within(point, box))) found.push(`${edge.dataset.edge} crosses ${id}`);
     const from = parts.find(({ id }) => edge.dataset.edge.startsWith(`${id} `)).box;
-    if (Math.hypot(points[0].x - from.right, points[0].y - from.top - from.height / 2) > 2) found.push(`${edge.dataset.edge} begins nowhere`);
+    if (Math.abs(points[0].x - from.right) > 2 || points[0].y < from.top || points[0].y > from.bottom) found.push(`${edge.dataset.edge} begins nowhere`);
   }
   return found;
 }
@@ -90,7 +90,7 @@ CREATE EMITTER both FROM scored, skipped TO HTTP far PATH '/' ENCODE JSON;`);
   await judge(page, 'kinds');
   for (const name of ['correlator pair', 'reingestor regroup', 'deduplicator first', 'wasm processor score', `relay ${long}`]) await part(page, name).waitFor();
   const drawn = await page.getByRole('group', { name: 'Graph of kinds' }).textContent();
-  for (const word of ['branch by_user', 'branch by_page', 'left', 'right', 'timeout', 'state', 'a_name_that_is_much_too…']) assert.ok(drawn.includes(word), word);
+  for (const word of ['by_user', 'by_page', 'left', 'right', 'timeout', 'state', 'a_name_that_is_much_too…']) assert.ok(drawn.includes(word), word);
 });
 
 test('100 parts are drawn whole, and of more than 300 the neighbours', async (t) => {
@@ -100,7 +100,7 @@ test('100 parts are drawn whole, and of more than 300 the neighbours', async (t)
   await apply(regions('vast', 'http://127.0.0.1:1', 25).replace('START;', ''));
   await page.getByLabel('Domain', { exact: true }).selectOption('vast');
   await page.getByLabel('Find a step', { exact: true }).fill('ship_region_20');
-  await says(page.getByRole('main'), /of 304 steps that are nearest/);
+  await says(page.getByRole('main'), /of 304 steps and relays that are nearest/);
   await page.keyboard.press('Enter');
   await part(page, 'relay region_20_sums').waitFor();
   assert.deepEqual(await page.evaluate(flaws), []);

@@ -6,6 +6,7 @@ import { apply, button, enter, part, post, run, says, until, visit } from './sup
 await apply(`CREATE DOMAIN odd;
 CREATE INGESTOR entry FROM ENDPOINT '/odd'
   DECODE JSON (n I64, text STRING OPTIONAL, at DATETIME OPTIONAL, pair ARRAY<F32, 2> OPTIONAL, card STRING OPTIONAL SENSITIVE) INTO values;
+CREATE INGESTOR documents_in FROM ENDPOINT '/odd/documents' DECODE JSON (text STRING, body JSON) INTO documents;
 CREATE JUNCTION parse FROM values WHERE n = -1 INTO numbers SET parsed = text AS I64, note = '<img src=x onerror=alert(1)>';
 START;`);
 
@@ -45,7 +46,7 @@ test('values are text, and exact; a sensitive one is in no frame', async (t) => 
 
   await post('/odd', [{ n: -1, text: script, card: '4111-secret' }, `{"n":3,"${script}":1,"pair":"4111-secret"}`]);
   await page.getByRole('tab', { name: /^Errors/ }).click();
-  await says(page.getByRole('group', { name: 'Errors' }), /parse/);
+  await says(page.getByRole('group', { name: 'Errors' }), /parse.*in parsed = .*text AS I64/s);
   await says(await enter(page, `SHOW ${script}`), /SHOW <script>alert\(1\)<\/script>[^]*syntax/);
   await part(page, 'junction parse').click();
   await page.getByRole('tab', { name: 'NSPL' }).click();
@@ -53,6 +54,15 @@ test('values are text, and exact; a sensitive one is in no frame', async (t) => 
   assert.equal(await page.locator('body script, body img').count(), 0);
   assert.ok(frames.some((frame) => frame.includes(script)));
   assert.ok(!frames.some((frame) => frame.includes('4111-secret')));
+});
+
+test('a direction character is an escape, and a JSON field is called so', async (t) => {
+  const page = await visit(t, 'graph?domain=odd&part=relay.documents');
+  await button(page, 'Rows').click();
+  await page.getByText('Waiting for rows').waitFor();
+  await post('/odd/documents', [{ text: 'a\u202Eb\nc', body: [1] }]);
+  await says(page.getByRole('group', { name: 'Rows of documents' }), /text STRING\s+body JSON[^]*a\\u202Eb\\nc\s+\[1\]/);
+  await says(await enter(page, "SHOW '\u202E';"), /SHOW '\\u202E';/);
 });
 
 test('tabs keep their own rows, and show each once', async (t) => {

@@ -1,11 +1,11 @@
-// Every screen in both themes, with the demo graph and with one of 100 parts.
+// Every screen in both themes, with the demo graph and with one of 40 steps.
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import axe from 'axe-core';
-import { order, regions, shop } from './graphs.mjs';
-import { apply, button, cli, editor, enter, feed, part, post, repository, rewrite, run, says, scratch, screen, shoot, startSink, summary, textOf, until, visit } from './support.mjs';
+import { event, fillStateful, forty, order, shop, stateful } from './graphs.mjs';
+import { apply, button, cli, editor, enter, feed, part, pick, post, repository, rewrite, run, says, scratch, screen, shoot, startSink, summary, textOf, until, visit } from './support.mjs';
 
 /** The second theme changes nothing but colours. */
 async function look(page, name) {
@@ -21,15 +21,15 @@ async function look(page, name) {
 }
 
 async function graphScreens(page, name, step, relay, change) {
-  await part(page, `${step}, [1-9][\\d.]*k?/s`).waitFor();
+  await part(page, `${step}, [1-9].*/s`).waitFor();
   await look(page, `${name}-graph`);
   await button(page, 'Table').click();
   await look(page, `${name}-table`);
   await button(page, 'Picture').click();
-  await part(page, `relay ${relay}`).click();
+  await pick(page, `relay ${relay}`);
   await button(page, 'Rows').click();
   await button(page, /^Open row/).nth(6).waitFor();
-  await part(page, step).dispatchEvent('click');
+  await pick(page, step);
   await button(page, 'Pause').click();
   await look(page, `${name}-rows`);
   await button(page, `Close the rows of ${relay}`).click();
@@ -37,10 +37,10 @@ async function graphScreens(page, name, step, relay, change) {
   await screen(page, 'Edit');
   await rewrite(page, change);
   await says(page.getByRole('status', { name: 'Draft' }), /\d changes?/);
-  await part(page, step).click();
+  await pick(page, step);
   await look(page, `${name}-edit`);
   await button(page, 'Review').click();
-  await says(summary(page), /wait/);
+  await says(summary(page), /wait|pauses/);
   await part(page, step).waitFor();
   await look(page, `${name}-review`);
   await button(page, 'Revert').click();
@@ -54,13 +54,13 @@ test('before there is a domain', async (t) => {
 });
 
 test('the demo graph', async (t) => {
-  await cli('--file', join(repository, 'tools/demo/flights.nspl'));
+  await cli('apply', join(repository, 'tools/demo/flights.nspl'), '--yes');
   const flights = textOf('tools/demo/data/flights.jsonl').trim().split('\n');
   feed(t, '/flights', 200, (n) => flights[n % flights.length], { millis: 200 });
   const page = await visit(t, 'graph?domain=flights');
   await graphScreens(page, 'demo', 'window processor origin_windows', 'unique_flights', (text) => text
     .replace(/WIDTH 50 MESSAGES(\s+)STEP 50/, 'WIDTH 20 MESSAGES$1STEP 20')
-    .replace('COMMIT;', 'CREATE JUNCTION long_haul FROM unique_flights INTO long_flights WHERE distance > 2000;\nCOMMIT;'));
+    .replace(/^(COMMIT|START);/m, 'CREATE JUNCTION long_haul FROM unique_flights INTO long_flights WHERE distance > 2000;\n$&'));
 
   await editor(page).press('Control+End');
   await page.keyboard.type('CREATE JUNCTION early FROM departures INTO early WHERE dealy < 0 AND de');
@@ -96,11 +96,48 @@ test('the demo graph', async (t) => {
   await look(page, 'demo-find');
 });
 
-test('100 parts', async (t) => {
-  await apply(regions('regions', (await startSink(t)).url));
-  feed(t, '/regions', 110, (n) => ({ id: n, tenant: `t${n % 3}`, amount: n % 170 }), { millis: 500 });
-  const page = await visit(t, 'graph?domain=regions');
-  await graphScreens(page, 'hundred', 'deduplicator once_east', 'east_fresh', (text) => text.replace(/(once_east\s[^;]*DEDUPLICATE ON) \S+/, '$1 tenant'));
+test('40 steps, and the list of domains', async (t) => {
+  const [sink, own] = [await startSink(t), await startSink(t)];
+  await apply(forty('regions', sink.url, own.url));
+  await post('/regions/plans', [0, 1, 2].map((n) => ({ tenant: `t${n}`, plan: ['free', 'team', 'pro'][n] })));
+  feed(t, '/regions', 200, event, { millis: 250 });
+  const page = await visit(t, 'graph?domain=regions', { viewport: { width: 1440, height: 900 } });
+  await graphScreens(page, 'forty', 'deduplicator once_east', 'east_fresh', (text) => text.replace(/(once_east\s[^;]*DEDUPLICATE ON) \S+/, '$1 tenant').replace('plan STRING', '$&, note STRING OPTIONAL'));
+
+  own.stall();
+  for (const [name, rate] of [['billing', 120], ['checkout', 340], ['returns', 40]]) {
+    await apply(shop(name, sink.url));
+    feed(t, `/${name}`, rate, order, { millis: 250 });
+  }
+  feed(t, '/returns/notes', 20, (n) => ({ cents: 100, pieces: n % 5 }), { millis: 250 });
+  await run('CREATE DOMAIN staging;');
+  await screen(page, 'Domains');
+  await says(page.getByRole('row', { name: /^regions/ }), /ship_south .*sink/);
+  await says(page.getByRole('row', { name: /^returns/ }), /errors\s+6\s+[1-9]/);
+  await page.getByRole('link', { name: 'staging' }).waitFor();
+  await look(page, 'domains');
+  await page.getByRole('link', { name: 'regions', exact: true }).click();
+  await part(page, 'emitter ship_south, ! cause').waitFor();
+  await look(page, 'forty-stalled');
+  own.resume();
+});
+
+test('windows, joins and tables', async (t) => {
+  await apply(stateful('shops'));
+  await fillStateful('shops', post);
+  const page = await visit(t, 'graph?domain=shops', { viewport: { width: 1440, height: 900 } });
+  for (const [name, step, shown] of [['window', 'window processor daily', /Next close\s+2020/], ['join', 'join refunding', /refunds_in\s+2 left/], ['endpoint', 'ingestor sales_in', /URL/]]) {
+    await pick(page, step);
+    await says(page.getByRole('complementary'), shown);
+    await look(page, name);
+  }
+  await pick(page, 'relay known_shops');
+  await button(page, 'Show the table').click();
+  await page.getByText('Tea & more').waitFor();
+  await look(page, 'table');
+  await page.evaluate(() => (location.hash = '#/graph?domain=nowhere'));
+  await page.getByText('There is no domain nowhere').waitFor();
+  await look(page, 'unknown');
 });
 
 test('a stalled sink, and errors', async (t) => {
@@ -110,11 +147,11 @@ test('a stalled sink, and errors', async (t) => {
   feed(t, '/shop/notes', 40, (n) => ({ cents: 100, pieces: n % 10 }));
   await post('/shop/notes', ['{"cents":"many"}']);
   const page = await visit(t, 'graph?domain=shop&part=emitter.to_db');
-  await part(page, 'emitter to_db, [1-9][\\d.]*/s').waitFor();
+  await part(page, 'emitter to_db, [1-9].*/s').waitFor();
   await says(page.getByRole('complementary'), /[3-9],\d{3} out/);
   sink.stall();
   await part(page, 'emitter to_db, ! cause').waitFor();
-  await says(page.getByRole('region', { name: 'Findings' }), /slows/);
+  await says(page.getByRole('region', { name: 'Findings' }), /to_db .*sink/);
   await part(page, 'emitter to_db, ! cause, 0/s').waitFor();
   await look(page, 'stalled');
   await page.getByRole('tab', { name: /^Errors/ }).click();
@@ -170,8 +207,8 @@ test('everything is reached by keyboard', async (t) => {
     await keyboard.press('Escape');
     await until(() => focused(button(page, control)));
   }
-  await find('cluster');
-  await use(page.getByRole('link', { name: 'keys' }));
+  await find('domains');
+  await use(page.getByRole('link', { name: 'keys', exact: true }));
   await use(button(page, 'Switch between light and dark'));
   assert.equal(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme), 'dark');
 });

@@ -113,6 +113,15 @@ export const screen = (page, name) => page.getByRole('navigation').getByRole('li
 export const editor = (page) => page.getByRole('textbox', { name: /^Text of/ });
 export const summary = (page) => page.getByRole('status', { name: 'Summary' });
 
+/** Whether all of a part lies in the window, with nothing on top of it. */
+export const inSight = (locator) => locator.evaluate((element) => {
+  const { left, right, top, bottom } = element.querySelector('.box').getBoundingClientRect();
+  return [[left + 5, top + 12], [right - 5, top + 12], [left + 5, bottom - 12], [right - 5, bottom - 12]].every(([x, y]) => element.contains(document.elementFromPoint(x, y)));
+});
+
+/** Selects a part, also one that is out of sight. */
+export const pick = (page, name) => part(page, name).dispatchEvent('click');
+
 /** Answers the question of a button, whose statement must be this one. */
 export async function confirm(page, statement, verb) {
   const dialog = page.getByRole('dialog');
@@ -128,10 +137,15 @@ export async function enter(page, text) {
   return page.getByRole('log');
 }
 
-/** Changes the text of the editor as pasting does. Only the visible lines are in the page, so the text comes from Download. */
-export async function rewrite(page, change) {
+/** Only the visible lines of the editor are in the page, so its text comes from Download. */
+export async function edited(page) {
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download').click()]);
-  const before = readFileSync(await download.path(), 'utf8');
+  return readFileSync(await download.path(), 'utf8');
+}
+
+/** Changes the text of the editor as pasting does. */
+export async function rewrite(page, change) {
+  const before = await edited(page);
   assert.notEqual(change(before), before);
   await editor(page).press('Control+a');
   await page.keyboard.insertText(change(before));

@@ -2,7 +2,6 @@ import type { ClusterStatus, Member } from '../generated/documents';
 import { readDocument } from '../live/link';
 import { useRead } from '../live/useRead';
 import { AskButton, type Question } from '../shell/Ask';
-import { href } from '../shell/route';
 import { Meter } from '../ui/controls';
 import { counted, cut, size, span, whole } from '../ui/format';
 import { Icon } from '../ui/Icon';
@@ -43,20 +42,6 @@ export function Cluster() {
         </thead>
         <tbody>{members.map((member) => <Node key={member.name} member={member} alone={members.length === 1} />)}</tbody>
       </table>
-      {domains.length > 0 && (
-        <table class="card even" aria-label="Domains">
-          <thead><tr><th>Domain</th><th>Status</th><th>Pace</th></tr></thead>
-          <tbody>
-            {domains.map(({ name, status: state, pace }) => (
-              <tr key={name}>
-                <th scope="row"><a class="mono" href={href({ screen: 'graph', domain: name })}>{name}</a></th>
-                <td><span class={`badge ${{ Running: 'good', Paused: 'warn' }[state] ?? ''}`}>{state}</span></td>
-                <td>{pace.toLowerCase()}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
       <p class="quiet"><a href="licenses.txt">Licences of the console’s libraries</a></p>
     </div>
   );

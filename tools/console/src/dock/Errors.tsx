@@ -4,7 +4,7 @@ import { idOf } from '../graph/shape';
 import { errors, graph, reading } from '../live/watch';
 import { domain, href } from '../shell/route';
 import { Empty } from '../ui/controls';
-import { clock, cut, whole } from '../ui/format';
+import { clock, cut, visible, whole } from '../ui/format';
 import { openRows } from './state';
 
 /** What an error policy sends to a relay is not logged. The reasons are in the rows. */
@@ -21,6 +21,10 @@ const shortText = 300;
 function goesOn(entry: ErrorEntry, all: ErrorEntry[]): boolean {
   const id = entry.part && idOf(entry.part);
   return id !== null && reading.value?.parts.get(id)?.connection?.ready === false && all.find(({ part }) => part && idOf(part) === id) === entry;
+}
+
+function Text({ text }: { text: string }) {
+  return text.length > shortText ? <details><summary>{cut(text, shortText)}</summary>{text}</details> : <>{text}</>;
 }
 
 function DeadLetters() {
@@ -60,7 +64,7 @@ export function Errors() {
                   <td class="text">
                     <span class={`badge ${{ error: 'bad', warning: 'warn' }[entry.severity] ?? ''}`}>{entry.code || entry.kind}</span>{' '}
                     {goesOn(entry, entries) && <><span class="badge bad">not connected now</span> </>}
-                    {entry.text.length > shortText ? <details><summary>{cut(entry.text, shortText)}</summary>{entry.text}</details> : entry.text}
+                    <Text text={visible(entry.text)} />
                     {entry.hint && <p class="quiet">{entry.hint}</p>}
                   </td>
                 </tr>

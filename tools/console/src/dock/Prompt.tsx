@@ -5,6 +5,7 @@ import { command, link, transaction } from '../live/link';
 import { Coloured } from '../nspl/Code';
 import { bytesOf, holdsSecret, indexOfByte, type Statement, statements } from '../nspl/text';
 import { domain, go, href } from '../shell/route';
+import { visible } from '../ui/format';
 import { Problem } from '../ui/Problem';
 import { openRows } from './state';
 import { record, transcript } from './transcript';
@@ -147,7 +148,7 @@ export function Prompt() {
         {transcript.value.map(({ id, domain: where, text, lines, error }) => (
           <div key={id} class="entry">
             <pre><span class="quiet">{where}&gt; </span><Coloured text={text} /></pre>
-            {lines ? <pre class="answer">{lines.join('\n')}</pre> : <Problem error={error} text={text} />}
+            {lines ? <pre class="answer">{visible(lines.join('\n'), true)}</pre> : <Problem error={error} text={text} />}
           </div>
         ))}
       </div>

@@ -2,7 +2,7 @@ import { Type } from '@uwdata/flechette';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Coloured } from '../nspl/Code';
 import { Button, Dialog, Empty } from '../ui/controls';
-import { cut, whole } from '../ui/format';
+import { cut, visible, whole } from '../ui/format';
 import { Problem } from '../ui/Problem';
 import { save } from '../ui/save';
 import type { Column, Feed, Row } from './feed';
@@ -79,7 +79,7 @@ function Table({ feed }: { feed: Feed }) {
             {branched && <th>branch</th>}
             {columns.map((column, at) => (
               <th class={numeric(column.type) ? 'number' : ''} style={{ minWidth: widthOf(column, at) }}>
-                {column.name} <span class="quiet">{column.sensitive ? 'SENSITIVE' : typeName(column.type)}</span>
+                {column.name} <span class="quiet">{column.sensitive ? 'SENSITIVE' : typeName(column.type, column.json)}</span>
               </th>
             ))}
             <td class="rest" />
@@ -90,7 +90,7 @@ function Table({ feed }: { feed: Feed }) {
           {shown.map((row, at) => (
             <tr key={row.number} aria-rowindex={first + at + 2} onClick={() => getSelection()?.isCollapsed !== false && setOpened([row, columns])}>
               <td class="number"><button class="link quiet" aria-label={`Open row ${row.number}`} onClick={() => setOpened([row, columns])}>{row.number}</button></td>
-              {branched && <td class="quiet">{cut(row.branch, 60)}</td>}
+              {branched && <td class="quiet">{visible(cut(row.branch, 60))}</td>}
               {columns.map((column, index) => <td class={numeric(column.type) ? 'number' : ''}><Value value={row.values[index]} column={column} most={longestCell} /></td>)}
               <td />
             </tr>
@@ -107,7 +107,7 @@ function Value({ value, column, most }: { value: unknown; column: Column; most: 
   if (value === null) return <span class="absent">null</span>;
   if (column.sensitive && column.type.typeId === Type.Utf8 && value === '<masked>') return <span class="badge">masked</span>;
   if (value === '') return <span class="absent">""</span>;
-  return <>{cut(textOf(value, column.type), most)}</>;
+  return <>{visible(cut(textOf(value, column.type), most), most === Infinity)}</>;
 }
 
 function Whole({ relay, row, columns, onClose }: { relay: string; row: Row; columns: Column[]; onClose: () => void }) {
@@ -116,7 +116,7 @@ function Whole({ relay, row, columns, onClose }: { relay: string; row: Row; colu
       <form method="dialog">
         <h2>Row {row.number} of {relay}</h2>
         <dl class="facts whole" tabIndex={0}>
-          {row.branch && <><dt>branch</dt><dd>{row.branch}</dd></>}
+          {row.branch && <><dt>branch</dt><dd>{visible(row.branch)}</dd></>}
           {columns.map((column, at) => <><dt>{column.name}</dt><dd><Value value={row.values[at]} column={column} most={Infinity} /></dd></>)}
         </dl>
         <div class="buttons"><button>Close</button></div>

@@ -16,6 +16,7 @@ export interface Column {
   name: string;
   type: DataType;
   sensitive: boolean;
+  json: boolean;
 }
 
 export interface Row {
@@ -66,6 +67,7 @@ export class Feed {
   private drawing?: Promise<void>;
   private life = new AbortController();
   private sensitive = new Set<string>();
+  private json = new Set<string>();
 
   constructor(readonly domain: string, readonly relay: string, wish: Wish = { where: '', sample: 1 }) {
     this.wish = signal(wish);
@@ -134,7 +136,9 @@ export class Feed {
     const schema = /^CREATE RELAY \w+ SCHEMA (\w+)/.exec(await wordsOf(`RELAY ${this.relay}`))![1];
     // The only other commas are those before the dimensions of an array.
     const fields = (await wordsOf(`SCHEMA ${schema}`)).replace(/^.*?\( | , \d+/g, '').split(' , ');
-    this.sensitive = new Set(fields.filter((field) => / SENSITIVE\b/.test(field)).map((field) => field.split(' ')[0].toLowerCase()));
+    const having = (word: RegExp) => new Set(fields.filter((field) => word.test(field)).map((field) => field.split(' ')[0].toLowerCase()));
+    this.sensitive = having(/ SENSITIVE\b/);
+    this.json = having(/ JSON\b/);
   }
 
   private async drain(subscription: Subscription, life: AbortSignal): Promise<never> {
@@ -146,7 +150,7 @@ export class Feed {
         asked = performance.now();
         if (schema) await this.readSchema();
         life.throwIfAborted();
-        const columns = fields.map(({ name, type }) => ({ name, type, sensitive: this.sensitive.has(name) }));
+        const columns = fields.map(({ name, type }) => ({ name, type, sensitive: this.sensitive.has(name), json: this.json.has(name) }));
         if (JSON.stringify(columns) !== JSON.stringify(this.columns)) this.clear();
         [schema, this.columns] = [present, columns];
       }

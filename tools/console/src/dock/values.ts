@@ -1,15 +1,16 @@
 // The values of rows as text, exactly.
 import { type DataType, Type } from '@uwdata/flechette';
 
-export function typeName(type: DataType): string {
+/** A JSON value comes as a text, so only the schema tells it from one. */
+export function typeName(type: DataType, json: boolean): string {
   switch (type.typeId) {
     case Type.Int: return `${type.signed ? 'I' : 'U'}${type.bitWidth}`;
     case Type.Float: return type.values === Float32Array ? 'F32' : 'F64';
     case Type.Bool: return 'BOOL';
     case Type.Timestamp: return 'DATETIME';
-    case Type.List: return `VEC<${typeName(type.children[0].type)}>`;
-    case Type.FixedSizeList: return `ARRAY<${typeName(type.children[0].type)}, ${type.stride}>`;
-    default: return 'STRING';
+    case Type.List: return `VEC<${typeName(type.children[0].type, json)}>`;
+    case Type.FixedSizeList: return `ARRAY<${typeName(type.children[0].type, json)}, ${type.stride}>`;
+    default: return json ? 'JSON' : 'STRING';
   }
 }
 

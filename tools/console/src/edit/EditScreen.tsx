@@ -1,13 +1,15 @@
 import { setDiagnostics } from '@codemirror/lint';
 import { EditorView } from '@codemirror/view';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { DomainText } from '../generated/documents';
 import { idOf } from '../graph/shape';
+import { commands, readDocument } from '../live/link';
 import { lacks } from '../live/rights';
 import { connected, graph } from '../live/watch';
 import { indexOfByte, statements, unified } from '../nspl/text';
 import { review, typedOpen, withdraw } from '../review/change';
 import { ChangeDrawing } from '../review/ChangeDrawing';
-import { noEffect, plannedEffect } from '../review/effect';
+import { noEffect, plannedEffect, waitersOf } from '../review/effect';
 import { tell } from '../shell/Ask';
 import { route } from '../shell/route';
 import { Button, Empty } from '../ui/controls';
@@ -15,25 +17,21 @@ import { counted } from '../ui/format';
 import { messageOf, Problem } from '../ui/Problem';
 import { save } from '../ui/save';
 import { Conflict } from './Conflict';
-import { definitions, type Draft, keepDraft, keptDraft } from './draft';
+import { definitions, type Draft, keepDraft, keptDraft, storeText } from './draft';
 import { assisting, reading, replaceText, reveal, watching } from './editor';
 import { laidOut } from './language';
 import { type Finding, useCheck } from './useCheck';
 
 const mostBytes = 1 << 20;
 
-/** The definitions that the server has, and the same laid out. */
+/** The definitions that the server has, and their text: that of the last apply, or else the short form. */
 type Stored = Draft;
 
+/** The definitions come first, so that a change between the two reads ends in a conflict, and is not overwritten. */
 async function load(domain: string): Promise<Stored> {
   const base = await definitions(domain);
-  return { base, text: base ? spaced(await laidOut(domain, base).catch(() => base)) : `CREATE DOMAIN ${domain};\n` };
-}
-
-/** Sets the statements of several lines apart. */
-function spaced(text: string): string {
-  const all = statements(text).map((statement) => statement.text);
-  return all.map((each, at) => `${at > 0 && (each.includes('\n') || all[at - 1].includes('\n')) ? '\n' : ''}${each}\n`).join('');
+  const { text, applied } = base ? await readDocument<DomainText>('SHOW TEXT', domain) : { text: `CREATE DOMAIN ${domain};\n`, applied: true };
+  return { base, text, short: !applied };
 }
 
 async function contentOf(file: File): Promise<string> {
@@ -54,7 +52,7 @@ export function EditScreen({ domain }: { domain: string }) {
     let wanted = true;
     load(domain).then((fresh) => wanted && setStored(fresh), setError);
     return () => void (wanted = false);
-  }, [graph.value?.revision, connected.value]);
+  }, [graph.value?.revision, connected.value, commands.value]);
 
   if (!stored) return error === undefined ? null : <div class="sheet"><Problem error={error} /></div>;
   function keep(next?: Draft) {
@@ -65,18 +63,42 @@ export function EditScreen({ domain }: { domain: string }) {
     keep();
     void withdraw(domain);
   }
+  async function saveText(statement: string) {
+    await withdraw(domain);
+    await storeText(domain, statement);
+    setStored(await load(domain));
+    if (keptDraft(domain)?.text === draft?.text) keep(); // What was typed meanwhile stays.
+    tell('The text is saved.');
+  }
   if (draft && draft.base !== stored.base) {
     return (
       <Conflict
-        domain={domain} theirs={stored.text} mine={draft.text}
-        onText={(text) => keep({ base: draft.base, text })} onKeep={() => keep({ base: stored.base, text: draft.text })} onDiscard={discard}
+        domain={domain} theirs={stored} mine={draft}
+        onText={(text) => keep({ ...draft, text })} onKeep={() => keep({ ...draft, base: stored.base })} onDiscard={discard}
       />
     );
   }
-  return <Editor domain={domain} draft={draft ?? stored} onText={(text) => keep(text === stored.text ? undefined : { base: stored.base, text })} onDiscard={draft && discard} />;
+  const origin = !stored.base ? `There is no domain ${domain} yet. A commit creates it.` : !stored.short || draft ? '' : 'This is the short form, because no applied text equals the domain.';
+  return (
+    <Editor
+      domain={domain} draft={draft ?? stored} origin={origin} onText={(text) => keep(text === stored.text ? undefined : { ...(draft ?? stored), text })}
+      onDiscard={draft && discard} onSave={(statement) => void saveText(statement).catch((failed) => tell(messageOf(failed)))}
+    />
+  );
 }
 
-function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: string; draft: Draft; onText(text: string): void; onDiscard?: () => void }) {
+interface EditorProps {
+  domain: string;
+  draft: Draft;
+  /** Where the text comes from, unless the user wrote it. */
+  origin: string;
+  onText(text: string): void;
+  /** Absent while nothing was typed. */
+  onDiscard?: () => void;
+  onSave(statement: string): void;
+}
+
+function Editor({ domain, draft: { base, text }, origin, onText, onDiscard, onSave }: EditorProps) {
   const [host, file] = [useRef<HTMLDivElement>(null), useRef<HTMLInputElement>(null)];
   const view = useRef<EditorView>(undefined);
   const latest = useRef(onText);
@@ -121,21 +143,23 @@ function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: 
   const current = planned?.text === text ? planned.plan : undefined;
   const changes = current?.difference.changes.length;
   const failed = check.text === text && !current;
-  const unready = barred || (typedOpen() && 'Commit or revert the open transaction first') || (failed ? 'Fix the problems first' : !current ? 'The draft is being checked' : changes ? '' : 'Nothing has changed');
+  // Comments and layout change no model, so they need no review.
+  const saving = onDiscard && changes === 0 ? current!.keep : undefined;
+  const unready = barred || (typedOpen() && 'Commit or revert the open transaction first') || (failed ? 'Fix the problems first' : !current ? 'The draft is being checked' : changes || saving ? '' : 'Nothing has changed');
   return (
     <>
       <div class="toolbar">
         <h1 class="mono">{domain}.nspl</h1>
-        <span role="status" aria-label="Draft" class={`badge ${failed ? 'bad' : changes ? 'accent' : ''}`}>{barred ? 'read-only' : failed ? 'has errors' : !current ? 'checking…' : changes ? counted(changes, 'change') : 'no changes'}</span>
-        {changes ? <span class="quiet">{effect!.waiting.size > 0 ? counted(effect!.waiting.size, 'step') : 'Nothing'} would pause.</span> : null}
-        {barred && <span class="quiet">{barred}</span>}
+        <span role="status" aria-label="Draft" class={`badge ${failed ? 'bad' : changes ? 'accent' : ''}`}>{barred ? 'read-only' : failed ? 'has errors' : !current ? 'checking…' : changes ? counted(changes, 'change') : saving ? 'only the text changes' : 'no changes'}</span>
+        {changes ? <span class="quiet">{effect!.waiting.size === 0 ? 'Nothing' : effect!.level === 'DOMAIN_PAUSE' ? 'The whole domain' : counted(...waitersOf(effect!))} would pause.</span> : null}
+        {(barred || origin) && <span class="quiet">{barred || origin}</span>}
         <span class="spring" />
         {onDiscard && <Button onClick={onDiscard}>Discard draft</Button>}
         <Button barred={barred} onClick={() => void format()}>Format</Button>
         <Button barred={barred} onClick={() => file.current!.click()}>Open…</Button>
         <input ref={file} type="file" accept=".nspl,.sql,.txt" hidden onChange={(event) => void open(event.currentTarget.files?.[0])} />
         <Button onClick={() => save(`${domain}.nspl`, text)}>Download</Button>
-        <Button class="primary" barred={unready} onClick={() => void review(domain, { base, text }, current!)}>Review</Button>
+        <Button class="primary" barred={unready} onClick={() => (saving ? onSave(saving) : void review(domain, { base, text }, current!))}>{saving ? 'Save' : 'Review'}</Button>
       </div>
       <div class="split editing">
         <div class="pane">

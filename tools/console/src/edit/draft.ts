@@ -1,10 +1,13 @@
 // The text of a domain, and the draft that a reload does not lose.
-import { has, link, read } from '../live/link';
+import { record } from '../dock/transcript';
+import { command, has, link, read } from '../live/link';
 
 export interface Draft {
   /** The definitions that the draft began with. */
   base: string;
   text: string;
+  /** It began as the short form, and not as a text that somebody wrote. */
+  short?: boolean;
 }
 
 /** Empty for a domain that does not exist. START is left out, so that a draft neither starts nor stops anything unless it says so. */
@@ -15,6 +18,12 @@ export async function definitions(domain: string): Promise<string> {
     if (has(error, 'unknown_domain')) return '';
     throw error;
   }
+}
+
+/** Runs the statement by which a plan stores its text. That holds CONFIG values, so the transcript gets only its beginning. */
+export async function storeText(domain: string, keep: string): Promise<void> {
+  const { lines } = await command(keep, domain);
+  record({ domain, text: "ALTER DOMAIN SET TEXT '…';", lines });
 }
 
 const prefix = 'nervix.draft ';

@@ -3,6 +3,7 @@ import { NervixError } from 'nervix-client';
 import { useEffect, useState } from 'preact/hooks';
 import type { Plan } from '../generated/documents';
 import { link, passes } from '../live/link';
+import { graph } from '../live/watch';
 import { indexOfByte } from '../nspl/text';
 import { messageOf } from '../ui/Problem';
 import { diagnose, offsets } from './language';
@@ -57,6 +58,6 @@ export function useCheck(domain: string, text: string, base: string): Check {
       wanted = false;
       clearTimeout(timer);
     };
-  }, [text, base]);
+  }, [text, base, graph.value?.status]); // A START in the text is a change only while the domain is stopped.
   return check;
 }

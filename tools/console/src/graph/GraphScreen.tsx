@@ -1,16 +1,17 @@
 import { signal } from '@preact/signals';
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import type { Graph } from '../generated/documents';
-import type { PartRates, Reading } from '../live/rates';
+import { findingsOf, totalsOf } from '../live/health';
+import type { Reading } from '../live/rates';
 import { graph, reading, staleness, trouble } from '../live/watch';
 import { go, href, route } from '../shell/route';
 import { Choice } from '../ui/controls';
-import { perSecond, span, whole } from '../ui/format';
+import { cut, perSecond, span, visible, whole } from '../ui/format';
 import { Icon } from '../ui/Icon';
 import { messageOf } from '../ui/Problem';
 import { Details } from './Details';
 import { Drawing } from './Drawing';
-import { type Colouring, colourings, edgeLook, ownersOf, ownerTone, partLook } from './looks';
+import { type Colouring, colourings, edgeLook, mixedRelays, ownersOf, ownerTone, partLook } from './looks';
 import { PartTable } from './PartTable';
 import { around, idOf, shapeOf } from './shape';
 import { FeedHint, Welcome } from './Welcome';
@@ -18,7 +19,7 @@ import { FeedHint, Welcome } from './Welcome';
 const forms = ['Picture', 'Table'] as const;
 const form = signal<(typeof forms)[number]>('Picture');
 const colouring = signal<Colouring>('Load');
-const mostCauses = 3;
+const mostFindings = 3;
 
 const select = (part: string) => go({ part }, 'replaceState');
 
@@ -31,7 +32,11 @@ function Live({ present, figures }: { present: Graph; figures: Reading }) {
   const [query, setQuery] = useState('');
   const parts = useMemo(() => new Map(present.parts.map((part) => [idOf(part), part])), [present]);
   const chosen = parts.get(route.value.part);
-  const shape = useMemo(() => around(shapeOf(present), [route.value.part]), [present, chosen]);
+  // Only the first cause moves the picture, because causes may take turns.
+  const start = useRef<string>(undefined);
+  start.current ??= findingsOf(figures).find(({ part }) => part)?.part;
+  const shape = useMemo(() => around(shapeOf(present), [route.value.part || (start.current ?? '')]), [present, chosen, start.current]);
+  const mixed = useMemo(() => mixedRelays(present), [present]);
   const owners = ownersOf(present);
   const matching = present.parts.filter(({ name, kind }) => `${kind} ${name}`.includes(query.trim().toLowerCase()));
   const matches = new Set(matching);
@@ -41,9 +46,9 @@ function Live({ present, figures }: { present: Graph; figures: Reading }) {
     if (matching.length > 0) select(idOf(matching[(matching.indexOf(chosen!) + 1) % matching.length]));
   }
 
-  function frame(branch: string) {
+  function instances(branch: string) {
     const live = figures.traffic.branches.find(({ name }) => name === branch)?.live;
-    return live === undefined ? branch : `${branch} · ${whole(live)} live`;
+    return live === undefined ? '' : ` · ${whole(live)} live`;
   }
 
   return (
@@ -64,12 +69,12 @@ function Live({ present, figures }: { present: Graph; figures: Reading }) {
           <FeedHint />
           {form.value === 'Table' ? <PartTable parts={matching} figures={figures} selected={chosen} onSelect={select} /> : (
             <>
-              {shape.parts.length < parts.size && <p class="note banner">These are the {shape.parts.length} of {whole(parts.size)} steps that are nearest to the selection. The table lists all steps.</p>}
+              {shape.parts.length < parts.size && <p class="note banner">These are the {shape.parts.length} of {whole(parts.size)} steps and relays that are nearest to the selection. The table lists them all.</p>}
               <Drawing
-                label={`Graph of ${present.domain}`} shape={shape} form="live" selected={chosen && route.value.part} onSelect={select} frame={frame} edge={(edge) => edgeLook(edge, figures)}
+                label={`Graph of ${present.domain}`} shape={shape} form="live" selected={chosen && route.value.part} onSelect={select} branch={instances} start={start.current} edge={(edge) => edgeLook(edge, figures)}
                 part={({ id }) => {
                   const part = parts.get(id);
-                  const look = part ? partLook(part, figures, colouring.value, owners) : {};
+                  const look = part ? partLook(part, figures, colouring.value, owners, mixed) : {};
                   return matches.has(part!) ? look : { ...look, tone: 'dimmed' };
                 }}
               />
@@ -83,16 +88,13 @@ function Live({ present, figures }: { present: Graph; figures: Reading }) {
 }
 
 function Totals({ figures }: { figures: Reading }) {
-  const all = [...figures.parts.values()];
-  const emitters = all.filter(({ kind }) => kind === 'emitter');
-  const sum = (parts: PartRates[], measure: 'rowsIn' | 'rowsOut' | 'errors') =>
-    perSecond(parts.some((part) => part[measure] !== undefined) ? parts.reduce((total, part) => total + (part[measure] ?? 0), 0) : undefined);
+  const { steps, rowsIn, rowsOut, emits, errors } = totalsOf(figures);
   return (
     <dl class="totals">
-      <div><dt>Steps</dt><dd>{whole(all.length)}</dd></div>
-      <div><dt>In</dt><dd>{sum(all.filter(({ kind }) => kind === 'ingestor'), 'rowsIn')}</dd></div>
-      {emitters.length > 0 && <div><dt>Out</dt><dd>{sum(emitters, 'rowsOut')}</dd></div>}
-      <div><dt>Errors</dt><dd>{sum(all, 'errors')}</dd></div>
+      <div><dt>Steps</dt><dd>{whole(steps)}</dd></div>
+      <div><dt>In</dt><dd>{perSecond(rowsIn)}</dd></div>
+      {emits && <div><dt>Out</dt><dd>{perSecond(rowsOut)}</dd></div>}
+      <div><dt>Errors</dt><dd>{perSecond(errors)}</dd></div>
     </dl>
   );
 }
@@ -102,25 +104,16 @@ function Legend({ owners }: { owners: string[] }) {
   return <ul class="legend" aria-label="Legend" hidden={entries.length === 0}>{entries.map(([tone, text]) => <li><span class={`swatch ${tone}`} />{text}</li>)}</ul>;
 }
 
-function Findings({ figures: { traffic, parts } }: { figures: Reading }) {
-  // It holds nothing up, so it is no cause.
-  const failing = [...parts.values()].filter(({ errors = 0, rowsIn = 0 }) => errors >= 1 && errors >= 0.9 * rowsIn);
-  const more = traffic.causes.length - mostCauses;
+function Findings({ figures }: { figures: Reading }) {
+  const findings = findingsOf(figures);
+  const more = findings.length - mostFindings;
   return (
     <div role="region" aria-label="Findings">
       {trouble.value !== undefined && <p class="note bad banner"><Icon name="warning" />{messageOf(trouble.value)}</p>}
-      {traffic.silent.length > 0 && <p class="note warn banner"><Icon name="warning" />No answer from {traffic.silent.join(', ')}.</p>}
-      {traffic.absent.map(({ node, text }) => <p class="note bad banner"><Icon name="warning" />The domain is not up on {node}: {text}</p>)}
-      {traffic.causes.slice(0, mostCauses).map(({ part, text }, at) => (
-        <p class="note bad banner">
-          <Icon name="warning" /><span class="spring">{text}{at === mostCauses - 1 && more > 0 && ` (and ${more} more causes)`}</span>
-          <a href={href({ part: idOf(part) })} aria-label={`Show ${part.name}`}>Show</a>
-        </p>
-      ))}
-      {failing.slice(0, Math.max(0, -more)).map((part) => (
-        <p class="note bad banner">
-          <Icon name="warning" /><span class="spring">{part.name} fails on most of its rows: {perSecond(part.errors)}</span>
-          <a href={href({ part: idOf(part) })} aria-label={`Show the errors of ${part.name}`}>Show</a>
+      {findings.slice(0, mostFindings).map(({ tone, text, part }, at) => (
+        <p class={`note banner ${tone}`}>
+          <Icon name="warning" /><span class="spring">{visible(cut(text, 300))}{at === mostFindings - 1 && more > 0 && ` (and ${more} more)`}</span>
+          {part && <a href={href({ part })} aria-label={`Show ${part.split('.')[1]}`}>Show</a>}
         </p>
       ))}
     </div>

@@ -1,7 +1,6 @@
 // Where parts and edges lie. It depends on the shape alone, so traffic moves nothing.
 import type { ElkExtendedEdge, ElkNode } from 'elkjs/lib/elk-api';
-import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Shape } from './shape';
+import type { Shape, ShapeEdge, ShapePart } from './shape';
 
 export interface Point {
   x: number;
@@ -16,118 +15,149 @@ export interface Box extends Point {
 /** Live leaves room for rates and bars. Upright runs from top to bottom, for a narrow pane. */
 export type Form = 'live' | 'tight' | 'upright';
 
+/** A relay with one producer and one consumer is only a label on the way between them. */
+export type Figure = 'step' | 'relay' | 'label' | 'table';
+
+export interface Placed extends Box {
+  figure: Figure;
+}
+
 export interface Layout {
   shape: Shape;
   form: Form;
   width: number;
   height: number;
-  boxes: Map<string, Box>;
-  frames: (Box & { branch: string })[];
-  routes: Map<string, { points: Point[]; label: Point }>;
+  boxes: Map<string, Placed>;
+  routes: Map<string, Point[]>;
+  /** What an edge is called at its step, unless it carries plain rows. */
+  words: (Point & { text: string })[];
+  /** A branch is a ground below its parts and the edges between them. A frame would keep all other parts out of its columns. */
+  grounds: { branch: string; parts: string[]; edges: string[]; names: Point[] }[];
 }
 
-/** Names are set in a font of fixed width, so that a layout needs no measuring. */
-export const letterWidth = 8.5;
+/** All text is set in a font of fixed width, so that a layout needs no measuring. The sizes are those of graph.css. */
+export const nameLetter = 8.45;
+export const smallLetter = 7.25;
 export const longestName = 24;
-const label = { height: 14, text: ' ', layoutOptions: { 'elk.edgeLabels.inline': 'true' } };
-const mostKept = 16;
+export const longestLabel = 16;
+/** The strip of a step that shows the keys of its table. */
+export const tableStrip = 22;
+const lineHeight = 18;
+const beside = 14;
 
-const spacing = {
-  'elk.spacing.nodeNode': '22', 'elk.spacing.edgeNode': '16', 'elk.spacing.edgeEdge': '12', 'elk.spacing.componentComponent': '32',
-  'elk.layered.spacing.nodeNodeBetweenLayers': '10', 'elk.layered.spacing.edgeNodeBetweenLayers': '10', 'elk.layered.spacing.edgeEdgeBetweenLayers': '8',
-  'elk.layered.nodePlacement.bk.fixedAlignment': 'BALANCED',
-};
+function figureOf({ id, kind, table }: ShapePart, edges: ShapeEdge[]): Figure {
+  if (kind !== 'relay') return 'step';
+  if (table) return 'table';
+  return edges.filter(({ from }) => from === id).length === 1 && edges.filter(({ to }) => to === id).length === 1 ? 'label' : 'relay';
+}
 
-/** Parts of one branch share a frame as far as edges between them reach. One frame for all would bend the flow around it. */
-function framesOf({ parts, edges }: Shape): Map<string, string> {
-  const branches = new Map(parts.map(({ id, branch }) => [id, branch]));
+function sizeOf({ name, table }: ShapePart, figure: Figure, live: boolean): [width: number, height: number] {
+  const letters = Math.ceil(Math.min(name.length, longestName) * nameLetter);
+  switch (figure) {
+    case 'step': return [Math.max(146, letters + 22), live ? 76 + (table ? tableStrip : 0) : 64];
+    case 'relay': return [Math.max(live ? 84 : 64, letters + 26), live ? 42 : 40];
+    case 'table': return [Math.max(104, letters + 22), 60];
+    case 'label': return [Math.max(44, Math.ceil(Math.min(name.length, longestLabel) * smallLetter) + 14), 22];
+  }
+}
+
+const wordOf = ({ from, kind }: ShapeEdge): string => (kind === 'rows' ? '' : kind === 'timeout' && from.startsWith('join.') ? 'missing' : kind);
+
+/** A step has a port for each kind of edge, in this order. */
+const portOrder = ['left', '', 'right', 'state', 'timeout', 'missing', 'error'];
+
+const portOf = (edge: ShapeEdge, end: 'from' | 'to'): string => `${edge[end]} ${end} ${edge[end].startsWith('relay.') ? '' : wordOf(edge)}`;
+
+/** The parts that bear the name of their branch: one of each piece that edges hold together, and one that nothing in it leads to. */
+function bearersOf({ parts }: Shape, inner: ShapeEdge[]): Set<string> {
   const above = new Map<string, string>();
   const root = (id: string): string => (above.has(id) ? root(above.get(id)!) : id);
-  for (const { from, to } of edges) if (branches.get(from) === branches.get(to) && root(from) !== root(to)) above.set(root(to), root(from));
-  return new Map(parts.filter(({ branch }) => branch).map(({ id }) => [id, `frame ${root(id)}`]));
+  for (const { from, to } of inner) if (root(from) !== root(to)) above.set(root(to), root(from));
+  const bearers = new Map<string, string>();
+  for (const { id, branch } of parts) if (branch && (!bearers.has(root(id)) || !inner.some(({ to }) => to === id))) bearers.set(root(id), id);
+  return new Set(bearers.values());
 }
 
-function request(shape: Shape, form: Form): ElkNode {
-  const [figures, upright] = [form === 'live', form === 'upright'];
-  const frames = framesOf(shape);
-  const root = {
-    id: 'root', children: [] as ElkNode[],
-    edges: shape.edges.map(({ id, from, to, kind }) =>
-      ({ id, sources: [`${from} out`], targets: [`${to} in`], labels: [{ ...label, width: figures || kind !== 'rows' ? 40 : 8 }] })),
+/** A part with the room for the words around it. Its places count from the corner of that room. */
+interface Cell {
+  node: ElkNode;
+  box: Placed;
+  /** Where the edges of each port meet the box. */
+  ends: Map<string, Point>;
+  words: Layout['words'];
+}
+
+function cellOf(part: ShapePart, { edges }: Shape, form: Form, named: boolean): Cell {
+  const upright = form === 'upright';
+  const figure = figureOf(part, edges);
+  const [width, height] = sizeOf(part, figure, form === 'live');
+  const [inputs, outputs] = (['to', 'from'] as const).map((end) =>
+    portOrder.filter((word) => edges.some((edge) => portOf(edge, end) === `${part.id} ${end} ${word}`)));
+  const [lead, trail] = [inputs, outputs].map((words) => {
+    const letters = Math.max(0, ...words.map((word) => word.length));
+    return letters && (upright ? lineHeight : Math.ceil(letters * smallLetter) + 4);
+  });
+  const name = named ? Math.ceil(Math.min(part.branch.length, longestName) * smallLetter) : 0;
+  // The name of a branch stands where no edge comes in: above the box, or beside it.
+  const top = upright ? lead : named ? lineHeight + 4 : 0;
+  const box = { figure, x: upright ? 0 : lead, y: top, width, height };
+  const outer = {
+    width: upright ? width + (name && name + beside) : lead + Math.max(width + trail, name),
+    height: top + height + (upright ? trail : figure === 'label' && form === 'live' ? 8 : 0),
+  };
+  const cell: Cell = { node: { id: part.id, ...outer, ports: [], layoutOptions: { 'elk.portConstraints': 'FIXED_POS' } }, box, ends: new Map(), words: [] };
+  const middle = upright ? Math.round(width / 2) : top + (figure === 'step' && form === 'live' ? 38 : height / 2);
+  for (const [end, words] of [['to', inputs], ['from', outputs]] as const) {
+    const leaves = end === 'from';
+    words.forEach((text, at) => {
+      const id = `${part.id} ${end} ${text}`;
+      const across = middle + (at - (words.length - 1) / 2) * (upright ? 58 : 22);
+      const meets = upright ? { x: across, y: top + (leaves ? height : 0) } : { x: lead + (leaves ? width : 0), y: across };
+      const port = upright ? { x: across, y: leaves ? outer.height : 0 } : { x: leaves ? outer.width : 0, y: across };
+      const side = upright ? (leaves ? 'SOUTH' : 'NORTH') : leaves ? 'EAST' : 'WEST';
+      cell.node.ports!.push({ id, ...port, width: 0, height: 0, layoutOptions: { 'elk.port.side': side } });
+      cell.ends.set(id, meets);
+      if (!text) return;
+      cell.words.push(upright ? { text, x: across + 6, y: meets.y + (leaves ? 14 : -9) } : { text, x: meets.x + (leaves ? 5 : -9 - text.length * smallLetter), y: across - 5 });
+    });
+  }
+  return cell;
+}
+
+const moved = <T extends Point>(point: T, by: Point): T => ({ ...point, x: point.x + by.x, y: point.y + by.y });
+
+export async function layOut(shape: Shape, form: Form, solve: (request: ElkNode) => Promise<ElkNode>): Promise<Layout> {
+  const upright = form === 'upright';
+  const branches = new Map(shape.parts.map(({ id, branch }) => [id, branch]));
+  const inner = shape.edges.filter(({ from, to }) => branches.get(from) && branches.get(from) === branches.get(to));
+  const bearers = bearersOf(shape, inner);
+  const cells = new Map(shape.parts.map((part) => [part.id, cellOf(part, shape, form, bearers.has(part.id))]));
+  const root = await solve({
+    id: 'root', children: [...cells.values()].map(({ node }) => node),
+    edges: shape.edges.map((edge) => ({ id: edge.id, sources: [portOf(edge, 'from')], targets: [portOf(edge, 'to')] })),
     layoutOptions: {
-      ...spacing, 'elk.algorithm': 'layered', 'elk.direction': upright ? 'DOWN' : 'RIGHT', 'elk.edgeRouting': 'ORTHOGONAL', 'elk.padding': '[top=12,left=12,bottom=12,right=12]', 'elk.aspectRatio': upright ? '1' : '2.4',
-      'elk.hierarchyHandling': frames.size > 0 ? 'INCLUDE_CHILDREN' : 'SEPARATE_CHILDREN', 'elk.json.shapeCoords': 'ROOT', 'elk.json.edgeCoords': 'ROOT',
+      'elk.algorithm': 'layered', 'elk.direction': upright ? 'DOWN' : 'RIGHT', 'elk.edgeRouting': 'ORTHOGONAL', 'elk.padding': '[top=12,left=12,bottom=12,right=12]', 'elk.aspectRatio': upright ? '1' : '1.6',
+      'elk.spacing.nodeNode': '24', 'elk.spacing.edgeNode': '16', 'elk.spacing.edgeEdge': '12', 'elk.spacing.componentComponent': '32',
+      'elk.layered.spacing.nodeNodeBetweenLayers': upright ? '30' : '20', 'elk.layered.spacing.edgeNodeBetweenLayers': '16', 'elk.layered.spacing.edgeEdgeBetweenLayers': '8',
+      'elk.layered.nodePlacement.strategy': 'NETWORK_SIMPLEX',
     },
+  });
+
+  const corners = new Map(root.children!.map(({ id, x = 0, y = 0 }) => [id, { x, y }]));
+  const boxes = new Map([...cells].map(([id, { box }]) => [id, moved(box, corners.get(id)!)]));
+  const bends = new Map((root.edges as ElkExtendedEdge[]).map(({ id, sections = [] }) => [id, sections.flatMap(({ bendPoints = [] }) => bendPoints)]));
+  const endOf = (edge: ShapeEdge, end: 'from' | 'to') => moved(cells.get(edge[end])!.ends.get(portOf(edge, end))!, corners.get(edge[end])!);
+  return {
+    shape, form, width: root.width ?? 0, height: root.height ?? 0, boxes,
+    routes: new Map(shape.edges.map((edge) => [edge.id, [endOf(edge, 'from'), ...bends.get(edge.id)!, endOf(edge, 'to')]])),
+    words: [...cells].flatMap(([id, { words }]) => words.map((word) => moved(word, corners.get(id)!))),
+    grounds: [...new Set(branches.values())].filter(Boolean).sort().map((branch) => {
+      const parts = [...branches.keys()].filter((id) => branches.get(id) === branch);
+      return {
+        branch, parts, edges: inner.filter(({ from }) => branches.get(from) === branch).map(({ id }) => id),
+        names: parts.filter((id) => bearers.has(id)).map((id) => boxes.get(id)!)
+          .map(({ x, y, width, height }) => (upright ? { x: x + width + beside, y: y + height / 2 + 4 } : { x, y: y - 13 })),
+      };
+    }),
   };
-  for (const { id, kind, name, branch } of shape.parts) {
-    const letters = Math.min(name.length, longestName) * letterWidth;
-    const [width, height] = kind === 'relay' ? [Math.max(figures ? 86 : 64, Math.ceil(letters) + 24), 44] : [Math.max(figures ? 142 : 130, Math.ceil(letters) + 22), figures ? 72 : 64];
-    const ports = upright
-      ? [['in', width / 2, 0, 'NORTH'], ['out', width / 2, height, 'SOUTH']] as const
-      : [['in', 0, height / 2, 'WEST'], ['out', width, height / 2, 'EAST']] as const;
-    let parent: ElkNode | undefined = frames.has(id) ? root.children.find((child) => child.id === frames.get(id)) : root;
-    if (!parent) {
-      parent = { id: frames.get(id)!, children: [], layoutOptions: { ...spacing, branch, 'elk.padding': '[top=34,left=14,bottom=14,right=14]' } };
-      root.children.push(parent);
-    }
-    parent.children!.push({
-      id, width, height, layoutOptions: { 'elk.portConstraints': 'FIXED_POS' },
-      ports: ports.map(([port, x, y, side]) => ({ id: `${id} ${port}`, x, y, width: 0, height: 0, layoutOptions: { 'elk.port.side': side } })),
-    });
-  }
-  return root;
-}
-
-function layoutOf(shape: Shape, form: Form, root: ElkNode): Layout {
-  const layout: Layout = { shape, form, width: root.width ?? 0, height: root.height ?? 0, boxes: new Map(), frames: [], routes: new Map() };
-  const visit = ({ id, x = 0, y = 0, width = 0, height = 0, children, layoutOptions }: ElkNode) => {
-    if (children) layout.frames.push({ x, y, width, height, branch: layoutOptions!.branch });
-    else layout.boxes.set(id, { x, y, width, height });
-    children?.forEach(visit);
-  };
-  root.children?.forEach(visit);
-  for (const { id, sections = [], labels = [] } of root.edges as ElkExtendedEdge[]) {
-    const points = sections.flatMap(({ startPoint, bendPoints = [], endPoint }) => [startPoint, ...bendPoints, endPoint]);
-    layout.routes.set(id, { points, label: { x: labels[0].x! + labels[0].width! / 2, y: labels[0].y! + label.height / 2 } });
-  }
-  return layout;
-}
-
-let worker: Worker | undefined;
-let serial = 0;
-const waiting = new Map<number, (answer: { data?: ElkNode; error?: unknown }) => void>();
-
-function solve(graph: ElkNode): Promise<ElkNode> {
-  if (!worker) {
-    worker = new Worker(LAYOUT_WORKER);
-    worker.addEventListener('message', ({ data }) => waiting.get(data.id)?.(data));
-    worker.addEventListener('error', () => {
-      worker = undefined;
-      for (const answer of waiting.values()) answer({});
-    });
-    worker.postMessage({ id: 0, cmd: 'register', algorithms: ['layered'] });
-  }
-  const id = ++serial;
-  worker.postMessage({ id, cmd: 'layout', graph, layoutOptions: {}, options: {} });
-  return new Promise((resolve, reject) => waiting.set(id, ({ data }) => {
-    waiting.delete(id);
-    if (data) resolve(data);
-    else reject(new Error('The graph could not be laid out. The table shows its steps.'));
-  }));
-}
-
-const kept = new Map<string, Promise<Layout>>();
-
-/** Until a new shape is laid out, it returns the layout before. */
-export function useLayout(shape: Shape, form: Form): { layout?: Layout; error?: unknown } {
-  const key = useMemo(() => JSON.stringify([shape, form]), [shape, form]);
-  const [state, setState] = useState<{ layout?: Layout; error?: unknown }>({});
-  useEffect(() => {
-    let wanted = true;
-    if (!kept.has(key)) kept.set(key, solve(request(shape, form)).then((root) => layoutOf(shape, form, root)));
-    if (kept.size > mostKept) kept.delete(kept.keys().next().value!);
-    kept.get(key)!.then((layout) => wanted && setState({ layout }), (error) => kept.delete(key) && wanted && setState({ error }));
-    return () => void (wanted = false);
-  }, [key]);
-  return state;
 }

@@ -1,9 +1,11 @@
 // A graph without its figures.
-import type { EdgeKind, Graph, Key } from '../generated/documents';
+import type { EdgeKind, Graph, Key, Part } from '../generated/documents';
 
 export interface ShapePart extends Key {
   id: string;
   branch: string;
+  /** It keeps the newest row of each key. */
+  table?: boolean;
 }
 
 export interface ShapeEdge {
@@ -22,8 +24,13 @@ export const idOf = ({ kind, name }: Key): string => `${kind.replaceAll(' ', '_'
 
 export const edgeOf = (from: Key, to: Key, kind: EdgeKind): ShapeEdge => ({ id: `${idOf(from)} ${idOf(to)} ${kind}`, from: idOf(from), to: idOf(to), kind });
 
+export const hasTable = ({ materialized, match, latest_by: latestBy }: Part): boolean => Boolean(materialized || latestBy || match === 'LATEST' || match === 'ASOF');
+
 export function shapeOf({ parts, edges }: Graph): Shape {
-  return merged({ parts: parts.map(({ kind, name, branch = '' }) => ({ id: idOf({ kind, name }), kind, name, branch })), edges: edges.map(({ from, to, kind }) => edgeOf(from, to, kind)) });
+  return merged({
+    parts: parts.map((part) => ({ id: idOf(part), kind: part.kind, name: part.name, branch: part.branch ?? '', table: hasTable(part) })),
+    edges: edges.map(({ from, to, kind }) => edgeOf(from, to, kind)),
+  });
 }
 
 /** All parts and edges of some shapes, in an order that depends on nothing else. Of two with one id the later counts. */

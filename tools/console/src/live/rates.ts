@@ -19,7 +19,6 @@ export interface Reading {
 
 /** Rows come in batches, so one second alone would make a steady flow flicker. */
 const windowMillis = 5500;
-const historyMillis = 15 * 60_000;
 
 const waitingOf = ({ relay, sink, gate, state }: Times) => relay + sink + gate + state;
 
@@ -27,6 +26,8 @@ export class Rates {
   /** The newest first. */
   private counted: { time: number; counters: Map<string, number> }[] = [];
   private history: { time: number; places: Map<string, number>; values: Float32Array }[] = [];
+
+  constructor(private readonly historyMillis = 15 * 60_000) {}
 
   take(traffic: Traffic): Reading {
     const time = traffic.unix_millis;
@@ -79,6 +80,6 @@ export class Rates {
     const [ids, last] = [[...parts.keys()], this.history.at(-1)?.places];
     const places = last?.size === ids.length && ids.every((id, at) => last.get(id) === at) ? last : new Map(ids.map((id, at) => [id, at]));
     const values = Float32Array.from([...parts.values()].flatMap((part) => measures.map((measure) => part[measure] ?? NaN)));
-    this.history = [...this.history.filter((each) => each.time < time && time - each.time < historyMillis), { time, places, values }];
+    this.history = [...this.history.filter((each) => each.time < time && time - each.time < this.historyMillis), { time, places, values }];
   }
 }

@@ -2,7 +2,7 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import { NervixError } from 'nervix-client';
 import type { ClusterStatus, DomainStatus, Errors, Graph, Traffic } from '../generated/documents';
-import { domain, go } from '../shell/route';
+import { domain, go, route } from '../shell/route';
 import { commands, has, link, readDocument, signOut } from './link';
 import { Rates, type Reading } from './rates';
 import { lacks, readGrants } from './rights';
@@ -39,13 +39,6 @@ function change<T>(target: { value: T; peek(): T }, fresh: T): void {
   if (JSON.stringify(fresh) !== JSON.stringify(target.peek())) target.value = fresh;
 }
 
-/** A first visit prefers a domain that runs and has a graph. */
-async function choose(all: DomainStatus[]): Promise<string> {
-  const readable = all.filter(({ name }) => !lacks('READ', name)).sort((a, b) => Number(b.status === 'Running') - Number(a.status === 'Running'));
-  for (const { name } of readable.slice(0, 20)) if ((await readDocument<Graph>('SHOW GRAPH', name)).parts.length > 0) return name;
-  return (readable[0] ?? all[0]).name;
-}
-
 async function readDomain(name: string): Promise<void> {
   const traffic = await readDocument<Traffic>('SHOW TRAFFIC', name);
   const known = graph.peek();
@@ -64,10 +57,8 @@ async function readCluster(): Promise<void> {
   change(server, { node, version });
   change(cluster, status);
   if (status.leader) await readGrants().catch(() => {}); // The last ones stay.
-  if (!domain.peek() && status.domains.length > 0) {
-    const chosen = await choose(status.domains);
-    if (!domain.peek()) go({ domain: chosen }, 'replaceState');
-  }
+  // The only domain needs no choice, and the prompt then has it.
+  if (!domain.peek() && !route.peek().stranger && status.domains.length === 1) go({ domain: status.domains[0].name }, 'replaceState');
   change(domains, status.domains);
 }
 

@@ -1,5 +1,6 @@
 import { useMemo } from 'preact/hooks';
-import { Drawing, type PartLook } from '../graph/Drawing';
+import type { PartLook } from '../graph/Body';
+import { Drawing } from '../graph/Drawing';
 import { around, idOf } from '../graph/shape';
 import type { Effect } from './effect';
 
@@ -19,18 +20,22 @@ interface Props {
 }
 
 export function ChangeDrawing({ label, effect, narrow, past, selected, onSelect }: Props) {
-  const { marks, waiting, moving, closed, losses } = effect;
-  const shape = useMemo(() => around(effect.shape, [...marks.keys(), ...waiting]), [effect]);
+  const { marks, moving, losses } = effect;
+  // Where everything waits, marking that would only hide the change.
+  const { waiting, closed } = effect.level === 'DOMAIN_PAUSE' ? { waiting: new Set<string>(), closed: new Set<string>() } : effect;
+  const shape = useMemo(() => around(effect.shape, [...losses.map(idOf), ...marks.keys(), ...waiting]), [effect]);
+  const marked = shape.parts.filter(({ id }) => marks.has(id));
+  const start = shape.parts.find(({ id }) => losses.some((loss) => idOf(loss) === id)) ?? marked.find(({ kind }) => kind !== 'relay') ?? marked[0];
   function part({ id }: { id: string }): PartLook {
     const mark = marks.get(id);
     const loses = losses.some((loss) => idOf(loss) === id);
     return {
-      tone: `${mark ?? (waiting.has(id) ? 'held' : '')} ${waiting.has(id) ? 'waits' : ''}`,
+      tone: `${loses && !past ? 'losing' : (mark ?? (waiting.has(id) ? 'held' : ''))} ${waiting.has(id) ? 'waits' : ''}`,
       flag: mark && flags[mark],
-      caption: !waiting.has(id) ? '' : past ? 'waited' : 'waits',
+      caption: !waiting.has(id) || (loses && !past && id.startsWith('relay.')) ? '' : past ? 'waited' : 'waits',
       aside: past ? '' : loses ? 'state ends' : moving.has(id) ? '→ moves' : '',
     };
   }
   const form = narrow && shape.parts.length <= mostUpright ? 'upright' : 'tight';
-  return <Drawing label={label} shape={shape} form={form} part={part} edge={({ id, to }) => ({ tone: marks.get(id), gate: closed.has(to) })} selected={selected} onSelect={onSelect} />;
+  return <Drawing label={label} shape={shape} form={form} start={start?.id} part={part} edge={({ id, to }) => ({ tone: marks.get(id), gate: closed.has(to) })} selected={selected} onSelect={onSelect} />;
 }

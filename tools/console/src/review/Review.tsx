@@ -1,6 +1,6 @@
 // What a change pauses, moves and discards, drawn on the graph before COMMIT.
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Change as Difference, Graph, QuiesceMode } from '../generated/documents';
+import type { Graph, QuiesceMode } from '../generated/documents';
 import { idOf } from '../graph/shape';
 import { transaction, uncertain } from '../live/link';
 import type { Reading } from '../live/rates';
@@ -10,10 +10,11 @@ import { go, href, route } from '../shell/route';
 import { Button, Empty } from '../ui/controls';
 import { counted, short, span } from '../ui/format';
 import { Icon } from '../ui/Icon';
-import { Problem } from '../ui/Problem';
+import { messageOf, Problem } from '../ui/Problem';
 import { adopt, type Change, change, commit, revert, underWay } from './change';
 import { ChangeDrawing } from './ChangeDrawing';
-import { type Effect, evicting, plannedEffect, reportedEffect } from './effect';
+import { type Effect, evicting, plannedEffect, reportedEffect, waitersOf } from './effect';
+import { Statements } from './Statements';
 
 const senders: Record<QuiesceMode, string> = {
   SUSPEND: 'The source is not read, and keeps the records.',
@@ -47,11 +48,12 @@ function summary(shown: Change, effect: Effect, figures?: Reading): string {
 }
 
 function pauseOf({ stage, millis = 0, before }: Change, effect: Effect, figures?: Reading): string {
-  const { size } = effect.waiting;
-  if (stage === 'committed') return size > 0 ? `Committed. ${counted(size, 'step')} waited for at most ${span(millis)}.` : `Committed in ${span(millis)}. Nothing paused.`;
+  const [size, noun] = waitersOf(effect);
+  if (stage === 'committed') return size > 0 ? `Committed. ${counted(size, noun)} waited for at most ${span(millis)}.` : `Committed in ${span(millis)}. Nothing paused.`;
   if (size === 0) return 'Nothing pauses.';
-  const [rate, others] = [inflow(effect, figures), (before?.parts.length ?? size) - size];
-  return `${counted(size, 'step')} ${size === 1 ? 'waits' : 'wait'}${rate > 0 ? `, about ${short(rate)} rows/s` : ''}.${others > 0 ? ` ${counted(others, 'step')} ${others === 1 ? 'goes' : 'go'} on.` : ''}`;
+  const [rate, others] = [inflow(effect, figures), before?.parts.filter((part) => part.kind !== 'relay' && !effect.waiting.has(idOf(part))).length ?? 0];
+  const who = effect.level === 'DOMAIN_PAUSE' ? 'The whole domain pauses' : `${counted(size, noun)} ${size === 1 ? 'waits' : 'wait'}`;
+  return `${who}${rate > 0 ? `, about ${short(rate)} rows/s` : ''}.${others > 0 ? ` ${counted(others, 'step')} ${others === 1 ? 'goes' : 'go'} on.` : ''}`;
 }
 
 /** The state grows while the review is open, so the traffic counts before the report. It alone has the keys of a deduplicator. */
@@ -87,7 +89,7 @@ function Reviewed({ shown }: { shown: Change }) {
   return (
     <>
       <div class="toolbar">
-        {effect && <span class={`badge ${effect.level === 'DYNAMIC' ? 'good' : 'warn'}`}>{effect.level}</span>}
+        {losses.length > 0 && <span class="badge bad">{stage === 'committed' ? 'State was discarded' : 'Discards state'}</span>}
         <h1 class="spring"><span role="status" aria-label="Summary">{waits ?? (effect && summary(shown, effect, figures))}</span></h1>
         {stage === 'committed' ? <Button class="primary" onClick={leave}>Show the graph</Button> : (
           <>
@@ -101,6 +103,7 @@ function Reviewed({ shown }: { shown: Change }) {
           {shown.error !== undefined && <Problem error={shown.error} />}
           {stage === 'unknown' && <p class="note warn banner"><Icon name="warning" />The connection to the leader was lost. The page repeats the commit under its reference, so it is applied at most once.</p>}
           {shown.stale && <p class="note warn banner" role="alert"><Icon name="warning" />The cluster has changed since the preview, so nothing was committed. This is what the change would do now.</p>}
+          {shown.unstored !== undefined && <p class="note warn banner" role="alert"><Icon name="warning" />The change is committed, but its text was not stored: {messageOf(shown.unstored)}</p>}
           {reason && <p class="note bad banner" role="alert"><Icon name="warning" />{reason}</p>}
           {effect && stage !== 'committed' && <Stuck effect={effect} figures={figures} />}
           {effect && (effect.shape.parts.length > 0 ? <ChangeDrawing label="Graph of the change" effect={effect} past={stage === 'committed'} selected={selected} onSelect={setSelected} /> : <Empty title="The domain has no steps" />)}
@@ -123,7 +126,7 @@ function Reviewed({ shown }: { shown: Change }) {
                 {effect.emptyTables.map(({ kind, name }) => <p class="note warn"><span>The table of {kind} <code>{name}</code> is empty until its sources send their rows again, because a relay has no history. <code>REWIND INGESTOR</code> asks that of PostgreSQL, and of Kafka with <code>OFFSET BY DOMAIN</code>.</span></p>)}
               </section>
               <Held effect={effect} before={before} />
-              <Statements shown={shown} selected={selected} />
+              <Statements shown={shown} discarding={losses.map(({ id }) => id)} selected={selected} />
               {plan && plan.difference.skipped.length > 0 && <p class="note warn">Not run: {plan.difference.skipped.join(', ')}.</p>}
             </div>
           </aside>
@@ -164,45 +167,4 @@ function Held({ effect, before }: { effect: Effect; before?: Graph }) {
       ))}
     </section>
   );
-}
-
-function Statements({ shown: { plan, described, stage }, selected }: { shown: Change; selected: string }) {
-  const { operations = [], steps = [] } = described?.report ?? {};
-  // A changed endpoint is dropped first and made again. Its difference belongs to the second statement.
-  const differenceOf = (text: string, ids: string[]) => plan?.difference.changes.find((each) => ids.includes(idOf(each)) && text.startsWith('DROP') === (each.action === 'drop'));
-  const entries = described
-    ? operations.map(({ summary: text, step, impact }) => {
-      // The impact of a statement of a plan has only the kind and name of its own model.
-      const ids = [...impact.created, ...impact.changed, ...impact.dropped].map(idOf);
-      return {
-        text, ids, difference: differenceOf(text, ids), outcome: steps.find(({ number }) => number === step)?.outcome,
-        pauses: impact.changed.some(({ level }) => level !== 'DYNAMIC'), aspects: [...new Set(impact.changed.map(({ aspect }) => aspect))].join(', '),
-      };
-    })
-    : plan!.difference.changes.map((difference) =>
-      ({ text: `${`${difference.action} ${difference.kind}`.toUpperCase()} ${difference.name}`, difference, outcome: undefined, pauses: false, aspects: '', ids: [idOf(difference)] }));
-  useEffect(() => document.querySelector('.statements .selected')?.scrollIntoView({ block: 'nearest' }), [selected]);
-  return (
-    <section>
-      <h2>{counted(entries.length, 'statement')}</h2>
-      <ol class="statements">
-        {entries.map(({ text, difference, outcome, pauses, aspects, ids }) => (
-          <li class={ids.includes(selected) ? 'selected' : ''}>
-            <details open={entries.length <= 2 || difference?.action !== 'create' || ids.includes(selected)}>
-              <summary class="heading">
-                <code>{text.replace('CREATE OR REPLACE', 'REPLACE')}</code>
-                {pauses && <span class="badge warn">pauses</span>}
-                {outcome === 'APPLIED' || stage === 'committed' ? <span class="badge good"><Icon name="check" />done</span> : outcome && outcome !== 'UNATTEMPTED' && <span class="badge">{outcome.toLowerCase()}</span>}
-              </summary>
-              {difference?.diff ? <Diff difference={difference} /> : aspects && <p class="quiet">It changes: {aspects}.</p>}
-            </details>
-          </li>
-        ))}
-      </ol>
-    </section>
-  );
-}
-
-function Diff({ difference: { diff = [] } }: { difference: Difference }) {
-  return <pre class="diff">{diff.map((line) => <span class={{ '+': 'added', '-': 'removed' }[line[0]]}>{line.replaceAll('\r', '␍')}</span>)}</pre>;
 }

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { type Client, NervixError, type wire } from 'nervix-client';
 import { record } from '../dock/transcript';
-import { definitions, type Draft, keepDraft, keptDraft } from '../edit/draft';
+import { definitions, type Draft, keepDraft, keptDraft, storeText } from '../edit/draft';
 import type { Graph, Plan, Transaction } from '../generated/documents';
 import { command, has, link, passes, readDocument, transaction, uncertain } from '../live/link';
 import { go, route } from '../shell/route';
@@ -26,6 +26,8 @@ export interface Change {
   stale?: boolean;
   error?: unknown;
   millis?: number;
+  /** Why the text of a committed draft was not stored. */
+  unstored?: unknown;
 }
 
 export const change = signal<Change>();
@@ -188,6 +190,7 @@ export async function commit(): Promise<void> {
       throw error;
     }
     const millis = performance.now() - began;
+    if (plan?.keep) await storeText(domain, plan.keep).catch((unstored: unknown) => amend({ unstored }));
     if (draft && keptDraft(domain)?.text === draft.text) keepDraft(domain); // What was typed since the review stays.
     await outcome();
     amend({ stage: 'committed', millis });

@@ -27,9 +27,12 @@ export interface Effect {
 const nothing: Shape = { parts: [], edges: [] };
 const ids = (keys: Key[]) => new Set(keys.map(idOf));
 
-function compared(before: Shape, after: Shape, changed: Key[], level: string, paused: Key[]) {
+function compared(present: Graph | undefined, after: Shape, changed: Key[], level: string, paused: Key[]) {
+  const before = present ? shapeOf(present) : nothing;
   const shape = merged(before, after);
   const marks = new Map<string, Mark>(changed.map((key) => [idOf(key), 'changed']));
+  // A relay changes with its fields.
+  for (const part of present?.parts ?? []) if (marks.has(`schema.${part.schema}`)) marks.set(idOf(part), 'changed');
   const [had, has] = [before, after].map(({ parts, edges }) => new Set([...parts, ...edges].map(({ id }) => id)));
   for (const id of has.values()) if (!had.has(id)) marks.set(id, 'new');
   for (const id of had.values()) if (!has.has(id)) marks.set(id, 'dropped');
@@ -46,7 +49,7 @@ export function noEffect(present: Graph): Effect {
 export function plannedEffect(present: Graph | undefined, { graph, difference }: Plan): Effect {
   const changed = difference.changes.filter(({ action }) => action === 'replace');
   return {
-    ...compared(present ? shapeOf(present) : nothing, shapeOf(graph), changed, difference.quiesce_level, difference.paused),
+    ...compared(present, shapeOf(graph), changed, difference.quiesce_level, difference.paused),
     moving: new Set(), closed: new Set(), losses: difference.discards, incomplete: difference.replaced ?? [], partial: [], emptyTables: [],
   };
 }
@@ -81,7 +84,7 @@ export function reportedEffect(present: Graph | undefined, report: Report, plan?
   const losses = [...impacts.flatMap((impact) => impact.state_reset), ...(report.state_ended ?? []), ...(plan?.difference.discards ?? []), ...(report.discards ?? []).map(({ node, rows }) => ({ ...node, rows }))];
   const partial = report.partial?.map(({ node }) => node) ?? [];
   return {
-    ...compared(before, plan ? shapeOf(plan.graph) : report.steps.reduce(applied, before), impacts.flatMap(({ changed }) => changed), level, pauses.flatMap(({ paused }) => paused)),
+    ...compared(present, plan ? shapeOf(plan.graph) : report.steps.reduce(applied, before), impacts.flatMap(({ changed }) => changed), level, pauses.flatMap(({ paused }) => paused)),
     moving: ids(impacts.flatMap((impact) => impact.ownership_moved)),
     closed: new Set(pauses.flatMap(({ gates, ingestors }) => [...gates.map(({ relay }) => `relay.${relay}`), ...ingestors.map((name) => `ingestor.${name}`)])),
     losses: [...new Map(losses.map((loss) => [idOf(loss), loss])).values()],
@@ -89,6 +92,12 @@ export function reportedEffect(present: Graph | undefined, report: Report, plan?
     partial,
     emptyTables: report.empty_tables ?? [],
   };
+}
+
+/** How many steps wait. Relays count only where nothing else does. */
+export function waitersOf({ waiting }: Effect): [count: number, noun: string] {
+  const steps = [...waiting].filter((id) => !id.startsWith('relay.')).length;
+  return steps > 0 ? [steps, 'step'] : [waiting.size, 'relay'];
 }
 
 /**

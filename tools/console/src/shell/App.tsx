@@ -3,6 +3,7 @@ import { useEffect, useErrorBoundary, useState } from 'preact/hooks';
 import { Access } from '../access/Access';
 import { Cluster } from '../cluster/Cluster';
 import { Dock } from '../dock/Dock';
+import { Domains } from '../domains/Domains';
 import { forgetOthersDrafts } from '../edit/draft';
 import { GraphScreen } from '../graph/GraphScreen';
 import { Welcome } from '../graph/Welcome';
@@ -12,7 +13,7 @@ import { cluster, domains, selected, server, watch } from '../live/watch';
 import { Resources } from '../resources/Resources';
 import { Review } from '../review/Review';
 import { Empty } from '../ui/controls';
-import { sentence } from '../ui/format';
+import { cut, sentence, visible } from '../ui/format';
 import { Problem } from '../ui/Problem';
 import { Asking } from './Ask';
 import { Header } from './Header';
@@ -32,7 +33,7 @@ function Frame() {
     // It reverts the open transaction, which would otherwise wait for its timeout.
     addEventListener('pagehide', (event) => event.persisted || void link.value!.commander.close());
   }, []);
-  useEffect(() => void (document.title = [sentence(screen), domain, 'Nervix'].filter(Boolean).join(' · ')), [screen, domain]);
+  useEffect(() => void (document.title = [sentence(screen), screen !== 'domains' && domain, 'Nervix'].filter(Boolean).join(' · ')), [screen, domain]);
   return (
     <div class="app">
       <Header />
@@ -68,17 +69,22 @@ function Notes() {
 }
 
 function Screen() {
-  const { screen, domain } = route.value;
+  const { screen, domain, stranger } = route.value;
   const [fault] = useErrorBoundary();
   if (fault) return <div class="sheet"><Problem error={fault} /></div>;
   if (screen === 'cluster') return <Cluster />;
   if (screen === 'access') return <Access />;
   if (screen === 'review') return <Review />;
-  if (domain && lacks('READ', domain)) return <Empty title={`You may not read ${domain}`}><p>{lacks('READ', domain)}</p></Empty>;
-  if (domain && screen === 'edit') return <Editing domain={domain} />;
-  if (domains.value!.length === 0) return <Welcome />;
-  if (!selected.value) return <Empty title={domain ? `There is no domain ${domain}` : 'No domain is selected'}><p>Choose one at the top.</p></Empty>;
+  if (stranger) return <Unknown name={stranger} />;
+  if (screen === 'domains' || !domain) return domains.value!.length === 0 ? <Welcome /> : <Domains />;
+  if (lacks('READ', domain)) return <Empty title={`You may not read ${domain}`}><p>{lacks('READ', domain)}</p></Empty>;
+  if (screen === 'edit') return <Editing domain={domain} />;
+  if (!selected.value) return <Unknown name={domain} />;
   return screen === 'graph' ? <GraphScreen /> : <Resources domain={domain} />;
+}
+
+function Unknown({ name }: { name: string }) {
+  return <Empty title={`There is no domain ${visible(cut(name, 80))}`}><h1 class="unseen">Unknown domain</h1><p><a href={href({ screen: 'domains', domain: '' })}>Show all domains</a></p></Empty>;
 }
 
 /** The editor is three times the rest of the page, so it loads on demand. */

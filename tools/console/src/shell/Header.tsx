@@ -7,26 +7,29 @@ import { Icon, IconButton, Logo } from '../ui/Icon';
 import { ask, AskButton, barredFrom } from './Ask';
 import { newDomain, start, stop } from './lifecycle';
 import { finding } from './Palette';
-import { domain, go, href, route, screens } from './route';
+import { domain, href, ofDomain, openDomain, route, screens } from './route';
 import { switchTheme } from './theme';
 
 export function Header() {
-  const status = selected.value?.status;
+  const listing = route.value.screen === 'domains';
+  // Above the list of all domains, Stop would not say which one it means.
+  const status = listing ? undefined : selected.value?.status;
+  const choosing = Boolean(domain.value || domains.value?.length);
   const reviewed = transaction.value?.domain ?? change.value?.domain;
   return (
     <header class="top">
       <span class="brand"><Logo />Nervix</span>
-      {domain.value && (
-        <select aria-label="Domain" value={domain.value} onChange={(event) => go({ domain: event.currentTarget.value })}>
-          {!selected.value && <option value={domain.value}>{domain.value}</option>}
+      {choosing && (
+        <select aria-label="Domain" value={domain.value} onChange={(event) => openDomain(event.currentTarget.value)}>
+          {!selected.value && <option value={domain.value}>{domain.value || 'Choose a domain'}</option>}
           {domains.value?.map(({ name }) => <option key={name} value={name}>{name}</option>)}
         </select>
       )}
-      <Button class={domain.value ? 'plain square' : 'plain'} label="New domain" barred={barredFrom(newDomain)} onClick={() => ask(newDomain)}><Icon name="plus" />{!domain.value && 'New domain'}</Button>
+      <Button class={choosing ? 'plain square' : 'plain'} label="New domain" barred={barredFrom(newDomain)} onClick={() => ask(newDomain)}><Icon name="plus" />{!choosing && 'New domain'}</Button>
       {status && <span class={`badge ${{ Running: 'good', Paused: 'warn' }[status] ?? ''}`}>{status}</span>}
       {status && (status === 'Stopped' ? <AskButton question={start(domain.value)}>Start</AskButton> : <AskButton question={stop(domain.value)}>Stop</AskButton>)}
       <nav aria-label="Screens">
-        {screens.filter((screen) => screen !== 'review' || reviewed || route.value.screen === screen).map((screen) => (
+        {screens.filter((screen) => (screen === 'review' ? reviewed || route.value.screen === screen : domain.value || !ofDomain(screen))).map((screen) => (
           <a key={screen} href={href(screen === 'review' && reviewed ? { screen, domain: reviewed } : { screen })} aria-current={screen === route.value.screen ? 'page' : undefined}>
             {sentence(screen)}{screen === 'review' && transaction.value && <span class="badge warn">open</span>}
           </a>

@@ -9,7 +9,7 @@ import { Dialog } from '../ui/controls';
 import { sentence } from '../ui/format';
 import { ask, barredFrom } from './Ask';
 import { newDomain, start, stop } from './lifecycle';
-import { domain, go, screens } from './route';
+import { domain, go, ofDomain, openDomain, screens } from './route';
 import { switchTheme } from './theme';
 
 export const finding = signal(false);
@@ -30,9 +30,9 @@ function entries(): Entry[] {
   const parts = graph.value?.parts ?? [];
   const questions = [...(selected.value ? [(selected.value.status === 'Stopped' ? start : stop)(domain.value)] : []), newDomain];
   return [
-    ...screens.filter((screen) => screen !== 'review').map((screen) => ({ text: sentence(screen), kind: 'screen', run: () => go({ screen }) })),
+    ...screens.filter((screen) => screen !== 'review' && (domain.value || !ofDomain(screen))).map((screen) => ({ text: sentence(screen), kind: 'screen', run: () => go({ screen }) })),
     ...parts.map((part) => ({ text: part.name, kind: part.kind, run: () => go({ screen: 'graph', part: idOf(part) }) })),
-    ...(domains.value ?? []).map(({ name }) => ({ text: name, kind: 'domain', run: () => go({ domain: name }) })),
+    ...(domains.value ?? []).map(({ name }) => ({ text: name, kind: 'domain', run: () => openDomain(name) })),
     ...questions.filter((question) => !barredFrom(question)).map((question) => ({ text: `${question.title}…`, kind: 'action', run: () => ask(question) })),
     { text: 'Prompt', kind: 'action', run: () => [show('prompt'), setTimeout(() => document.getElementById('statement')?.focus())] },
     { text: 'Errors', kind: 'action', run: () => show('errors') },

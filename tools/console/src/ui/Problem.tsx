@@ -1,5 +1,6 @@
 import { NervixError } from 'nervix-client';
 import { holdsSecret, indexOfByte } from '../nspl/text';
+import { visible } from './format';
 
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
@@ -10,10 +11,10 @@ export function Problem({ error, text }: { error: unknown; text?: string }) {
   const placed = text && first && !first.path && first.spanEnd > first.spanStart && !holdsSecret(text);
   return (
     <div class="note bad problem" role={text ? undefined : 'alert'}>
-      <p>{messageOf(error)} {known?.code && <code class="quiet">{known.code}</code>}</p>
+      <p>{visible(messageOf(error), true)} {known?.code && <code class="quiet">{known.code}</code>}</p>
       {placed && <Excerpt text={text} from={indexOfByte(text, first.spanStart)} to={indexOfByte(text, first.spanEnd)} />}
       {known?.hint && <p class="quiet">{known.hint}</p>}
-      {others.map((other) => <p>{other.message}</p>)}
+      {others.map((other) => <p>{visible(other.message, true)}</p>)}
     </div>
   );
 }

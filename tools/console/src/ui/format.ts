@@ -25,7 +25,7 @@ export function size(bytes: number): string {
 export function span(millis: number): string {
   if (millis < 1000) return `${Math.round(millis)} ms`;
   const seconds = Math.round(millis / 1000);
-  return seconds < 120 ? `${seconds} s` : seconds < 7200 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`;
+  return seconds < 120 ? `${seconds} s` : seconds < 7200 ? `${Math.round(seconds / 60)} min` : seconds < 172_800 ? `${Math.round(seconds / 3600)} h` : `${whole(Math.round(seconds / 86_400))} days`;
 }
 
 /** The local time, with its date unless that is today. */
@@ -36,5 +36,16 @@ export function clock(time: string | number): string {
 }
 
 export const cut = (text: string, most: number): string => (text.length > most ? `${text.slice(0, most - 1).toWellFormed()}…` : text);
+
+/** A time of the rows, which are dated in UTC. */
+export const instant = (millis: number): string => `${new Date(millis).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+
+const escapes: Record<string, string> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
+
+/** Writes control and direction characters as escapes, so that a value cannot hide or reorder what follows it. */
+export function visible(text: string, keepLines = false): string {
+  return text.replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu, (mark) =>
+    (keepLines && (mark === '\n' || mark === '\t') ? mark : (escapes[mark] ?? `\\u${mark.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`)));
+}
 
 export const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
