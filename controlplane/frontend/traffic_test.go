@@ -160,7 +160,7 @@ func TestTrafficCountsBranchesAndRetainedRows(t *testing.T) {
 
 func TestAnAddressNeedsTheRightToReadCONFIG(t *testing.T) {
 	admin, ann, _, _ := editors(t, "READ ON DOMAIN d")
-	must(t, admin, `BEGIN; CREATE CLIENT web TYPE HTTP CONFIG {'endpoint' = 'http://127.0.0.1:1/hunter2'};
+	must(t, admin, `BEGIN; CREATE CLIENT web TYPE HTTP CONFIG {'endpoint' = 'http://127.0.0.1:1'};
 CREATE EMITTER posted FROM r TO HTTP web PATH '/' ENCODE JSON; COMMIT;`)
 	require.Contains(t, must(t, admin, "SHOW GRAPH;").Document, `"address":"http://127.0.0.1:1"`)
 	require.NotContains(t, must(t, ann, "SHOW GRAPH;").Document, "127.0.0.1")

@@ -71,14 +71,22 @@ func TestAnAddressShowsNoLoginPathOrQuery(t *testing.T) {
 		"https://ann:hun@ter2@[::1]:1":                    "https://[::1]:1",
 		"https://api.test/?key=hun@ter2":                  "",
 	} {
-		graph := registrytest.Graph(t, `CREATE SCHEMA s (id I64); CREATE RELAY r SCHEMA s UNBRANCHED;
-CREATE CLIENT web TYPE HTTP CONFIG {'endpoint' = '`+written+`'};
-CREATE EMITTER e FROM r TO HTTP web PATH '/in' ENCODE JSON;`)
+		graph := registrytest.Graph(t, `CREATE CLIENT web TYPE HTTP CONFIG {'endpoint' = '`+written+`'};
+CREATE INGESTOR e FROM HTTP web EVERY 1s DECODE JSON (id I64) INTO r;`)
 		g := diagram.Of(graph, nil)
 		at := slices.IndexFunc(g.Parts, func(p document.Part) bool { return p.Name == "e" })
 		require.Empty(t, g.Parts[at].Address)
 		diagram.Locate(g, graph)
 		require.Equal(t, shown, g.Parts[at].Address, written)
-		require.Equal(t, document.List[document.External]{{Clause: "PATH", Name: "'/in'"}}, g.Parts[at].Externals)
 	}
+}
+
+func TestAnEmitterNamesItsTopicAndItsBrokers(t *testing.T) {
+	graph := registrytest.Graph(t, `CREATE RELAY r (id I64); CREATE CLIENT c TYPE KAFKA CONFIG {'bootstrap.servers' = 'a.test:1,b.test:2'};
+CREATE EMITTER e FROM r TO KAFKA c TOPIC orders ENCODE JSON;`)
+	g := diagram.Of(graph, nil)
+	diagram.Locate(g, graph)
+	emitter := g.Parts[slices.IndexFunc(g.Parts, func(p document.Part) bool { return p.Name == "e" })]
+	require.Equal(t, "a.test:1,b.test:2", emitter.Address)
+	require.Equal(t, document.List[document.External]{{Clause: "TOPIC", Name: "orders"}}, emitter.Externals)
 }

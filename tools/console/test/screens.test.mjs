@@ -115,7 +115,9 @@ test('40 steps, and the list of domains', async (t) => {
   await says(page.getByRole('row', { name: /^regions/ }), /ship_south .*sink/);
   await says(page.getByRole('row', { name: /^returns/ }), /errors\s+6\s+[1-9]/);
   await page.getByRole('link', { name: 'staging' }).waitFor();
+  await page.setViewportSize({ width: 1280, height: 420 });
   await look(page, 'domains');
+  await page.setViewportSize({ width: 1440, height: 900 });
   await page.getByRole('link', { name: 'regions', exact: true }).click();
   await part(page, 'emitter ship_south, ! cause').waitFor();
   await look(page, 'forty-stalled');

@@ -47,7 +47,11 @@ test('40 steps open legibly at the cause of a stall, and their review at the cha
   stalled.stall();
   await apply(forty('forty', sink.url, stalled.url));
   feed(t, '/forty', 200, event, { millis: 250 });
-  await until(async () => assert.equal(JSON.parse(await run('SHOW TRAFFIC FORMAT JSON;', 'forty')).causes[0]?.part.name, 'ship_south'));
+  // On a busy machine the other sink is a cause now and then, but only this one holds steps up for good.
+  await until(async () => {
+    const [cause] = JSON.parse(await run('SHOW TRAFFIC FORMAT JSON;', 'forty')).causes;
+    return cause?.part.name === 'ship_south' && cause.slows.length > 1;
+  }, 60_000);
   const page = await visit(t, 'graph?domain=forty', { viewport });
   await until(() => inSight(part(page, 'emitter ship_south, ! cause')));
   await says(page.getByRole('main'), /Steps\s+40\b/);

@@ -25,7 +25,7 @@ function links(keys: Key[], onSelect: Selection['onSelect']): ComponentChildren 
 /** The port is that of the node which serves the page. */
 function urlsOf({ scheme, hosts, path }: Endpoint): ComponentChildren {
   const port = /:\d+$/.exec((scheme === 'https' || scheme === 'wss' ? cluster.value?.https : cluster.value?.http) ?? '')?.[0] ?? '';
-  return hosts.map((host) => <div><code>{scheme}://{host === '*' ? location.hostname : host}{port}{visible(path)}</code></div>);
+  return hosts.map((host) => <div><code>{scheme}://{host === '*' ? location.hostname : host}{port}<wbr />{visible(path)}</code></div>);
 }
 
 function outside({ kind, connector, address, externals = [], endpoint, uses }: Part): Fact[] {

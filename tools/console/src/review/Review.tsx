@@ -151,7 +151,10 @@ function Legend() {
 function Stuck({ effect, figures }: { effect: Effect; figures?: Reading }) {
   const slow = figures?.traffic.causes.filter(({ part, slows, reason }) => reason !== 'pause' && [part, ...slows].some((key) => effect.waiting.has(idOf(key)))).map(({ part }) => idOf(part));
   const stuck = [...(figures?.parts ?? [])].filter(([id, rates]) => slow?.includes(id) || (effect.waiting.has(id) && rates.kind === 'emitter' && rates.connection?.ready === false));
-  return <>{stuck.map(([, { name }]) => <p class="note warn banner"><Icon name="warning" />{name} holds rows up now, so the drain may time out. Then the change is refused, and the old graph continues.</p>)}</>;
+  const names = `${stuck.slice(0, 3).map(([, { name }]) => name).join(', ')}${stuck.length > 3 ? ` and ${stuck.length - 3} more` : ''}`;
+  return stuck.length === 0 ? null : (
+    <p class="note warn banner"><Icon name="warning" />{names} {stuck.length === 1 ? 'holds' : 'hold'} rows up now, so the drain may time out. Then the change is refused, and the old graph continues.</p>
+  );
 }
 
 function Held({ effect, before }: { effect: Effect; before?: Graph }) {

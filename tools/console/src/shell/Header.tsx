@@ -11,9 +11,7 @@ import { domain, href, ofDomain, openDomain, route, screens } from './route';
 import { switchTheme } from './theme';
 
 export function Header() {
-  const listing = route.value.screen === 'domains';
-  // Above the list of all domains, Stop would not say which one it means.
-  const status = listing ? undefined : selected.value?.status;
+  const status = selected.value?.status;
   const choosing = Boolean(domain.value || domains.value?.length);
   const reviewed = transaction.value?.domain ?? change.value?.domain;
   return (
