@@ -30,7 +30,8 @@ type flinkJob struct {
 	nspl, sql string
 	// goal is the multiple of the CPU time of run that Flink should need.
 	goal float64
-	// grows tells that the state grows with the input, and updates that only the last result of each k counts.
+	// grows tells that the state grows with the input, as branches do whose TTL a server counts on the wall.
+	// updates that only the last result of each k counts.
 	grows, updates bool
 	// onlyRun tells that a server, which goes by its own clock, would give other results.
 	onlyRun bool
@@ -76,7 +77,7 @@ var flinkJobs = []flinkJob{
 			"SELECT window_start, window_end, " + inWindows(tumbling)[len("SELECT "):] + ")) WHERE place <= 3",
 	},
 	{
-		name: "sessions", goal: 10, inputs: []input{{sales, "BRANCHED BY by_visitor"}},
+		name: "sessions", goal: 10, grows: true, inputs: []input{{sales, "BRANCHED BY by_visitor"}},
 		nspl: `CREATE BRANCH by_visitor (visitor STRING) TTL 10m;
 			CREATE WINDOW PROCESSOR visits FROM sales GAP 30s INTO results SET k = branch.visitor, n = count(*), total = sum(amount);`,
 		sql: "SELECT visitor, count(*), sum(amount) FROM sales GROUP BY visitor, SESSION(ts, INTERVAL '30' SECOND)",
