@@ -26,8 +26,9 @@ type File struct {
 	// The following are nil where the text is silent.
 	creation  *statement.CreateDomain
 	placement *model.PlacementPolicy
-	// lifecycle is the last START or STOP.
-	lifecycle statement.Statement
+	// lifecycle is the last START or STOP, and lifecycles has the places of all.
+	lifecycle  statement.Statement
+	lifecycles []grammar.Span
 	// uploads has the directories of each declared resource, in written order.
 	uploads map[string][]string
 	models  []grammar.Parsed
@@ -134,7 +135,7 @@ func (f *File) take(parsed grammar.Parsed) error {
 	case *statement.AlterDomain:
 		f.placement = &s.Placement
 	case *statement.StartDomain, *statement.StopDomain:
-		f.lifecycle = s
+		f.lifecycle, f.lifecycles = s, append(f.lifecycles, spanOf(parsed))
 	case *statement.CreateResource:
 		if _, declared := f.uploads[s.Name]; !declared {
 			f.uploads[s.Name] = nil

@@ -23,16 +23,33 @@ func Keepable(domain, text string) error {
 	return nil
 }
 
-// DescribedBy reports whether applying a text would at most start or stop the domain, and skip nothing.
+// DescribedBy reports whether applying a text would at most start or stop the domain, and leave out no statement.
 func (d *Domain) DescribedBy(text string) bool {
+	_, describes := d.Shown(text)
+	return describes
+}
+
+// Shown returns a text that the domain is DescribedBy. If the text would start or stop the domain, it lacks those
+// statements: whoever edits it must not undo a later START or STOP.
+func (d *Domain) Shown(text string) (_ string, describes bool) {
 	f, err := Read(text, d.Name(), nil)
-	if err != nil || len(f.Skipped) > 0 {
-		return false
+	if err != nil || len(f.unused) > 0 {
+		return "", false
 	}
 	p, err := NewPlan(f, d)
-	return err == nil && !slices.ContainsFunc(p.Difference.Changes, func(c document.Change) bool {
+	if err != nil || slices.ContainsFunc(p.Difference.Changes, func(c document.Change) bool {
 		return c.Action != document.ActionStart && c.Action != document.ActionStop
-	})
+	}) {
+		return "", false
+	}
+	if len(p.Difference.Changes) == 0 {
+		return text, true
+	}
+	var edits []edit
+	for _, place := range f.lifecycles {
+		edits = append(edits, cut(f.text, place))
+	}
+	return edited(f.text, edits), true
 }
 
 // Text returns the text of the file as it is kept with its domain. It lacks the statements that are skipped or reverted,

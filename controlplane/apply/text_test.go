@@ -58,6 +58,14 @@ func TestWhichTextsDescribeADomain(t *testing.T) {
 	require.Equal(t, commented, Renamed(commented, "shop"))
 }
 
+func TestAShownTextUndoesNoStop(t *testing.T) {
+	stopped, err := applied(commented)
+	require.NoError(t, err)
+	shown, _ := stopped.Shown(commented)
+	require.Equal(t, strings.TrimSuffix(commented, "START;\n"), shown)
+	require.False(t, stopped.DescribedBy(commented+"BEGIN; CREATE USER ann WITH PASSWORD 'hers'; REVERT;"))
+}
+
 func TestAPlanKeepsOnlyATextThatIsNewAndSmallEnough(t *testing.T) {
 	var fresh, same, large document.Plan
 	planOf(t, commented, nil).AddKeep(&fresh, "")

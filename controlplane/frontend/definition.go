@@ -58,9 +58,13 @@ func (i immediate) VisitShowText(s *statement.ShowText) answer {
 		return answer{err: err}
 	}
 	shown := &document.DomainText{Domain: i.domain, Withheld: !access.Holds(view, i.peer.User, statement.RightChange, i.domain)}
-	if shown.Applied = !shown.Withheld && present.DescribedBy(d.Record.Text); shown.Applied {
-		shown.Text = d.Record.Text
-	} else if shown.Text, err = present.Short(i.ctx); err != nil {
+	if !shown.Withheld {
+		shown.Text, shown.Applied = present.Shown(d.Record.Text)
+	}
+	if !shown.Applied {
+		shown.Text, err = present.Short(i.ctx)
+	}
+	if err != nil {
 		return answer{err: err}
 	}
 	return documented(shown, s.Format, func(d *document.DomainText) wire.Result {

@@ -316,6 +316,9 @@ func TestFilesWaitWhileTheOtherSideOfAJoinReadsFiles(t *testing.T) {
 	require.Zero(t, paused(0, 1), "one source has no files")
 	other.List()
 	require.Equal(t, [2]bool{left: true}, paused(usualProbe-1, 0))
+	wish.Over, wish.Larger = true, right
+	require.Equal(t, [2]bool{right: true}, paused(0, 0), "a full buffer pauses only its larger side")
+	wish.Over = false
 	require.Zero(t, paused(1, 0), "the right side has stopped")
 	wish.Ample = false
 	require.Zero(t, paused(0, 1))

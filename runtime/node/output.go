@@ -44,8 +44,8 @@ type output struct {
 	activated *int64
 	// partial is the shape of PARTIAL_OUTPUT when this is the send side of an error route.
 	partial *revision.Schema
-	// gathered waits for the end of Interleave.
-	gathered []*batch.Batch
+	// gathered waits for the end of Interleave, by the input whose rows have caused it.
+	gathered [2][]*batch.Batch
 }
 
 // namePaths names routes by their relays, so that the names outlast the addition of others.
@@ -206,7 +206,7 @@ func (o *output) publishPending(ctx context.Context, parts []*batch.Batch) {
 // publish hands rows to the relay. An error means that the step or a consumer is ending; the relay has settled the rows.
 func (o *output) publish(ctx context.Context, b *batch.Batch) {
 	if o.task.gathering && o.construct != nil {
-		o.gathered = append(o.gathered, b)
+		o.gathered[o.task.gatheringFor] = append(o.gathered[o.task.gatheringFor], b)
 		return
 	}
 	o.sent.Count(b)

@@ -191,7 +191,10 @@ func (s *sides) pausingDue(i int, wish *operator.Wish) int64 {
 }
 
 func (s *sides) pauses(i int, wish *operator.Wish) bool {
-	return wish.Over && wish.Larger == i || s.each[1-i].reading
+	if wish.Over { // the other side must be free to run as far ahead as it takes to empty the buffer
+		return wish.Larger == i
+	}
+	return s.each[1-i].reading
 }
 
 // noteRows finds the sides that are reading a backlog of files. If the other side has files too, it loses nothing by waiting

@@ -47,8 +47,10 @@ type Task struct {
 	readsClock bool
 	// overtaken tells that the input of a replay has ended, and that no window waits for what the task retains.
 	overtaken bool
-	// datesBranches is set by DateBranches. gathering tells that Interleave runs, and lastOfTag is its memory.
+	// datesBranches is set by DateBranches. gathering tells that Interleave processes the input gatheringFor,
+	// and lastOfTag is its memory.
 	datesBranches, gathering bool
+	gatheringFor             int
 	lastOfTag                *[2][tagSlots]int32
 	// unbuilt is nil until an error record could not be built.
 	unbuilt atomic.Pointer[unbuiltRows]

@@ -186,9 +186,9 @@ func (t *Task) Interleave(ctx context.Context) {
 	}
 	t.order(&queues)
 	t.forget()
-	t.gathering = true
 	for i := earlier(&queues); i >= 0 && ctx.Err() == nil; i = earlier(&queues) {
 		q, other := &queues[i], &queues[1-i]
+		t.gathering, t.gatheringFor = true, i
 		t.timed.Tick(ctx, q.turns[q.done].At)
 		rows := 1
 		for rows < q.batches[0].Rows && int(q.behind[q.done+rows]) <= other.done {
@@ -251,10 +251,11 @@ func (t *Task) order(queues *[2]queue) {
 	}
 }
 
-// publishGathered publishes what a route has made during Interleave, in the order of the turns.
+// publishGathered publishes what a route has made during Interleave, in the order of the turns. A record that has
+// taken both ways has one turn, and comes to the left input first.
 func (o *output) publishGathered(ctx context.Context) {
-	parts := o.gathered
-	o.gathered = nil
+	parts := slices.Concat(o.gathered[0], o.gathered[1])
+	o.gathered = [2][]*batch.Batch{}
 	merged, err := batch.Merge(parts, math.MaxInt)
 	if err != nil {
 		o.task.host.Internal(err, 0)

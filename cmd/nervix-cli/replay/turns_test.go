@@ -29,7 +29,7 @@ var inTurns = map[string][3]string{
 		"CREATE DEDUPLICATOR d FROM pairs DEDUPLICATE ON id % 4 MAX TIME 5s INTO results;"},
 	"the timeouts of a correlator": {"", "", "CREATE RELAY results (id I64, k I64, at DATETIME);" +
 		correlating("left.k = right.k MATCH EARLIEST", "SEND TO results, DROP", "pairs") + "CREATE JUNCTION j FROM pairs INTO seen;"},
-	"a correlator of one file": {"INTO second WHERE id % 3 > 0", "", `CREATE CORRELATOR c LEFT FROM second RIGHT FROM events CORRELATE WHERE left.k = right.k
+	"a correlator of one file": {"INTO second WHERE id % 3 > 0", "", `CREATE CORRELATOR c LEFT FROM second RIGHT FROM events CORRELATE WHERE left.k = right.id % 4
 		MATCH EARLIEST MAX TIME 6s ON CORRELATION TIMEOUT DROP, DROP INTO results SET id = left.id, partner = right.id;`},
 	"state that ends with its branch": {"BRANCHED BY by_k", "MATERIALIZED BRANCHED BY by_k", reading("REQUIRED SKIP", "results")},
 	"rows that wait for state": {"BRANCHED BY by_k", "MATERIALIZED BRANCHED BY by_k", reading("REQUIRED WAIT", "known") +
