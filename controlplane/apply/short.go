@@ -32,7 +32,11 @@ func (d *Domain) Short(ctx context.Context) (string, error) {
 			w.models[m.ModelKey()] = m
 		}
 	}
-	for _, m := range slices.Concat(d.flow(), d.graph.Ordered()) {
+	// Of the models that no step needs, those that may imply others come first.
+	implying := slices.DeleteFunc(slices.Clone(d.graph.Models()), func(m model.Model) bool {
+		return !slices.Contains([]model.Kind{model.KindRelay, model.KindBranch, model.KindHashMap}, m.ModelKind())
+	})
+	for _, m := range slices.Concat(d.flow(), implying, d.graph.Models()) {
 		w.write(m.ModelKey())
 	}
 	return w.text.String(), ctx.Err()

@@ -89,10 +89,11 @@ CREATE JUNCTION large FROM sales INTO large WHERE (cents + 1) * 2 > 100 AND shop
 CREATE WINDOW PROCESSOR hourly FROM large WIDTH 1h ALIGNED INTO sums SET cents = sum(cents);
 CREATE EMITTER all_sums FROM sums TO CLIENT;
 CREATE INGESTOR notes FROM CLIENT (note STRING OPTIONAL) INTO notes MATERIALIZED;
+CREATE RELAY unused (a I64);
 `
 	d, err := applied(short)
 	require.NoError(t, err)
-	require.Len(t, d.graph.Models(), 21)
+	require.Len(t, d.graph.Models(), 23)
 	require.Equal(t, short, requireShortForm(t, d))
 }
 
