@@ -36,6 +36,17 @@ type site struct {
 // transforms reports whether the route makes its rows from input rows.
 func (s *site) transforms() bool { return s.set.Reads(model.ScopeMessage) == clause.Working }
 
+// uninheritable returns the failure of a name in INHERIT that the input does not have.
+func (s *site) uninheritable(name string) *failure.UnknownIdentifier {
+	fault := s.input.Unknown(name)
+	if s.right != nil {
+		if _, has := s.right.Find(name); has {
+			fault.Advice = "INHERIT copies fields of the left row; write SET " + name + " = right." + name
+		}
+	}
+	return fault
+}
+
 // construct checks how a route builds its rows: INHERIT, SET, finalisation, WHERE, INVOKE in this
 // order.
 func (r *resolver) construct(path string, m *model.Construction, s *site) Construction {
@@ -149,7 +160,7 @@ func (r *resolver) exceptions(path string, except []string, input *typing.Shape)
 func (r *resolver) inheritField(path, name string, leak bool, s *site) (Step, bool) {
 	from, known := s.input.Find(name)
 	if !known {
-		r.report.Add(path, s.input.Unknown(name))
+		r.report.Add(path, s.uninheritable(name))
 		return Step{}, false
 	}
 	source := &s.input.Fields[from]

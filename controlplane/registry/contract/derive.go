@@ -149,7 +149,7 @@ func (c *completer) inherited(route outlet, s *site) (fields []typing.Field) {
 		for i, item := range m.Items {
 			from, known := s.input.Find(item.Field)
 			if !known {
-				c.report.Add(at(path, ".items", i), s.input.Unknown(item.Field))
+				c.report.Add(at(path, ".items", i), s.uninheritable(item.Field))
 				continue
 			}
 			field := s.input.Fields[from]
