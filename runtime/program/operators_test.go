@@ -69,14 +69,14 @@ func (g *generator) operator(kind datatype.Kind, depth int) *expr {
 			func() *expr { return call("concat_ws", several(kText)...) },
 			func() *expr { return call("join", call("split", sub(kText), g.leaf(kText)), sub(kText)) },
 			func() *expr { return call("join", g.listOf(kText, depth), sub(kText)) },
-			func() *expr { return call("sha256", sub(kText)) },
+			func() *expr { return call(either("sha256", "lower_unicode", "upper_unicode"), sub(kText)) },
 			func() *expr { return call("hmac_sha256", text("hook"), sub(kText)) },
 			func() *expr {
 				return call("url_decode", call("concatenate", text(either("%", "%4", "%c3", "%C3%A9+")), sub(kText)))
 			},
 			func() *expr { return call("regexp_extract", sub(kText), g.pattern(sub), g.count()) })
 	case kF64:
-		add(func() *expr { return call(either("sin", "log2"), sub(number)) },
+		add(func() *expr { return call(either("sin", "log2", "radians", "degrees"), sub(number)) }, func() *expr { return call("pi") },
 			func() *expr { return call("atan2", sub(number), sub(kF64)) },
 			func() *expr { return call("mean", g.listOf(number, depth)) })
 	case kI64:
