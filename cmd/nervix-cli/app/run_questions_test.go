@@ -147,6 +147,28 @@ func TestAFailureOfAllRowsIsToldOnce(t *testing.T) {
 	})
 }
 
+func TestTheTimesOfJSONForARelayHaveAnySpelling(t *testing.T) {
+	const step = "CREATE JUNCTION j FROM r INTO copied;"
+	twice := func(at string) string { return strings.Repeat(`{"at":"`+at+`"}`+"\n", 2) }
+	d := newDesk(t, map[string]string{
+		"relay.nspl": "CREATE RELAY r (at DATETIME);" + step, "codec.nspl": "CREATE INGESTOR i FROM ENDPOINT '/i' DECODE JSON (at DATETIME) INTO r;" + step,
+		"usual.json": `[{"at":"2001/02/01 00:47"}, {"at":"2001-02-01T00:47:00Z"}]`, "open.jsonl": twice("01/02/2001 00:47"),
+	})
+	rows, format := twice("2001-02-01T00:47:00+00:00"), flags("--time-format", "%d/%m/%Y %H:%M")
+	d.gives(rows, "", "relay.nspl", "usual.json")
+	d.gives(rows, "", "relay.nspl", "usual.json", "--time-format", "%Y/%m/%d %H:%M", "--time", "at")
+	d.gives(rows, "", append(format, "relay.nspl", "open.jsonl")...)
+	for told, asked := range map[string][]string{
+		"--time-format names the spelling": flags("relay.nspl", "open.jsonl"),
+		"expected DATETIME as '%d.%m.%Y'":  flags("relay.nspl", "open.jsonl", "--time-format", "%d.%m.%Y"),
+		"SET a time with parse_time":       flags("codec.nspl", "open.jsonl"),
+		"so --time-format has no effect; ": append(flags("codec.nspl", "usual.json"), format...),
+	} {
+		_, errs := d.ends(1, "", append(flags("run"), asked...)...)
+		require.Contains(t, errs, told)
+	}
+}
+
 func TestResultsThatDifferFromSQLAreTold(t *testing.T) {
 	const nulls, timed = "k,v / a, / b,2", "at,v / 2026-03-01T10:00:00Z,1"
 	const sums = `{"k":"a","s":0} / {"k":"b","s":2}`

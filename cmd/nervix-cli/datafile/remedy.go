@@ -12,6 +12,10 @@ import (
 // wrongWidth begins the reason of a row that has more or fewer cells than the first.
 const wrongWidth = "the row has "
 
+// OwnTimes is the remedy for times that a declared codec does not read.
+const OwnTimes = "the codec of its ingestor reads it as a server would, so --time-format has no effect; " +
+	"for another spelling, declare the field as STRING and SET a time with parse_time(field, '%d/%m/%Y %H:%M')"
+
 // clockPart finds that part of a pattern.
 var clockPart = regexp.MustCompile(`[ T,]*%[HITRkl].*`)
 
@@ -27,7 +31,8 @@ func (in *Input) NamePattern(err error) {
 }
 
 // Remedy names the flag that helps when all records are refused like the first, in some line. It is empty if none is known.
-func (in *Input) Remedy(refusal error, line int64) string {
+// declared tells that a codec reads the file as a server would, so that no flag has a say in its values.
+func (in *Input) Remedy(refusal error, line int64, declared bool) string {
 	malformed, _ := errors.AsType[*failure.MalformedPayload](refusal)
 	field, _ := errors.AsType[*failure.FieldType](refusal)
 	switch times := &in.options.Times; {
@@ -37,7 +42,9 @@ func (in *Input) Remedy(refusal error, line int64) string {
 		return "--in-format names another format, and --encoding another encoding"
 	case errors.Is(refusal, failure.CodeMissingField) && in.Format == JSON && in.inference == nil:
 		return "if the records are the elements of a list in each value, --each names that list"
-	case field == nil || in.inference == nil && in.Format == JSON: // no flag has a say in what a codec reads by itself
+	case field != nil && declared && wantsTime(field):
+		return OwnTimes
+	case field == nil || declared || in.inference == nil && in.Format == JSON && !wantsTime(field):
 		return ""
 	case !wantsTime(field) && in.inference != nil:
 		return fmt.Sprintf("--type '%s=STRING' reads the column as text, --null names a text that stands for null, and --decimal the decimal mark", field.Name)

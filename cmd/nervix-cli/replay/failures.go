@@ -55,8 +55,8 @@ func (r *running) tell(event report.Event) {
 type reader struct {
 	job *running
 	in  *datafile.Input
-	// converted tells that the records are made from a table.
-	converted bool
+	// converted tells that the records are made from a table, and declared that a codec of the graph reads them as they are.
+	converted, declared bool
 	// records counts those that were read, and failed those with the reason of the first failure.
 	records, failed int
 	first           Failure
@@ -74,7 +74,7 @@ func (s *reader) refuse(err error) {
 	if s.converted {
 		err = ofTable(err, s.in.Format)
 	}
-	if s.converted || s.job.plan.graph.unnamed != "" {
+	if !s.declared {
 		s.in.NamePattern(err)
 	}
 	f := Failure{In: s.in.Name, Rows: 1, Projection: failure.Project(err)[0]}
@@ -162,7 +162,7 @@ func (s *reader) conclude() bool {
 	if s.release(s.alike()); !s.alike() {
 		return false
 	}
-	remedy := s.in.Remedy(s.cause, s.first.Line)
+	remedy := s.in.Remedy(s.cause, s.first.Line, s.declared)
 	text := fmt.Sprintf("%s: %d of its %d records fail in this way; %s", s.in.Name, min(s.failed, s.records), s.records, remedy)
 	s.job.Remark(strings.TrimSuffix(text, "; "))
 	return remedy != ""

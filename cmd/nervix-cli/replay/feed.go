@@ -105,7 +105,11 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 		if err != nil {
 			return nil, false, err
 		}
-		cut, err := p.graph.reshaping.Cut(in, fields, target, p.threads)
+		reshaping := p.graph.reshaping
+		if p.guesses && e.added() {
+			reshaping.Converted = in.OtherTimes(fields, sample)
+		}
+		cut, err := reshaping.Cut(in, fields, target, p.threads)
 		return cut, in.Format != datafile.JSON, err
 	}
 	document, _ := e.Codec.Wire.(*revision.DocumentWire)

@@ -84,7 +84,7 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 	if r.plan, err = graph.Plan(selection); err != nil {
 		return err
 	}
-	r.plan.threads = datafile.NewThreads(j.Threads)
+	r.plan.threads, r.plan.guesses = datafile.NewThreads(j.Threads), true
 	r.config = offline.Config{
 		Content: r.plan.Content, Secrets: r.plan.Secrets, Guests: r.plan.Guests, Start: j.Start, Report: r.tell,
 		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{}, Askers: r.plan.Askers(),
@@ -162,7 +162,10 @@ func (r *running) feeds(ctx context.Context) (feeds []offline.Feed, err error) {
 			if err != nil {
 				return nil, err
 			}
-			from := &reader{job: r, in: in, converted: converted}
+			from := &reader{job: r, in: in, converted: converted, declared: !converted && !entry.added() && r.plan.graph.unnamed == ""}
+			if from.declared && in.Formatted() && !in.Empty() {
+				r.Remark(in.Name + ": " + datafile.OwnTimes)
+			}
 			r.readers = append(r.readers, from)
 			if timing := r.plan.graph.timing; timing != nil {
 				var end func()

@@ -26,8 +26,10 @@ type Plan struct {
 	Guests   *guest.Engine
 	graph    *Graph
 	threads  *datafile.Threads
-	entries  map[string][]Entry
-	answers  map[string]*Answers
+	// guesses lets the times of JSON for a relay have the spellings that those of a table may have.
+	guesses bool
+	entries map[string][]Entry
+	answers map[string]*Answers
 	// declared is the revision without the ingestors that feed relays.
 	declared *revision.ExecutionRevision
 }
@@ -41,6 +43,9 @@ type Entry struct {
 	// Time is the column that tells when a record arrives; nil without one.
 	Time *uint32
 }
+
+// added reports whether it feeds a relay, so that nobody has declared its codec.
+func (e *Entry) added() bool { return strings.HasPrefix(e.Ingestor, addedPrefix) }
 
 // Exit is a relay or an emitter whose rows can be taken.
 type Exit struct {
