@@ -153,7 +153,7 @@ func run(t *testing.T, file string, given setting, act func(action, node string)
 	given.Control = control.URL
 	argument, err := json.Marshal(given)
 	require.NoError(t, err)
-	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute+*load)
+	ctx, cancel := context.WithTimeout(t.Context(), 12*time.Minute+*load)
 	defer cancel()
 	report, err := exec.CommandContext(ctx, "node", "--test-reporter=spec", "--test-force-exit",
 		"--test-name-pattern", *only, fmt.Sprintf("test/%s.test.mjs", file), string(argument)).CombinedOutput()

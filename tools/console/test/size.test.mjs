@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { event, forty, order, shop } from './graphs.mjs';
-import { apply, button, feed, inSight, part, rewrite, run, says, screen, startSink, until, visit } from './support.mjs';
+import { apply, button, feed, inSight, part, rewrite, run, says, screen, shoot, startSink, until, visit } from './support.mjs';
 
 const viewport = { width: 1440, height: 900 };
 
@@ -19,7 +19,7 @@ async function legible(page) {
 test('the first screen lists 20 domains, and those in trouble first', async (t) => {
   const [sink, stalled] = [await startSink(t), await startSink(t)];
   stalled.stall();
-  await run(Array.from({ length: 17 }, (_, n) => `CREATE DOMAIN idle_${10 + n};`).join(''));
+  for (let n = 10; n < 27; n++) await run(`CREATE DOMAIN idle_${n};`);
   for (const [name, { url }] of [['well', sink], ['wrong', sink], ['zapped', stalled]]) await apply(shop(name, url));
   feed(t, '/well', 200, order);
   feed(t, '/wrong/notes', 40, (n) => ({ cents: 1, pieces: n % 2 }));
@@ -31,6 +31,7 @@ test('the first screen lists 20 domains, and those in trouble first', async (t) 
   await says(rows.nth(2), /^well\s+healthy\s+6\s+[1-9][\d.]*\/s\s+[1-9][\d.]*\/s\s+0\/s/);
   await says(rows.nth(3), /^idle_10\s+stopped/);
   assert.equal(await rows.count(), 20);
+  await shoot(page, 'twenty-domains-light');
   assert.equal(await button(page, 'Stop').count(), 0);
   await rows.nth(0).getByRole('link', { name: /to_db/ }).click();
   await says(page.getByRole('complementary'), /HTTP EMITTER\s+to_db/);
