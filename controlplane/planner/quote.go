@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"nervix/controlplane/registry/typing"
-	"nervix/generated/function"
 	"nervix/generated/model"
 	"nervix/grammar"
 )
@@ -20,15 +19,12 @@ var (
 )
 
 // quote returns an expression as row errors name it. Its constants are masked where they may be confidential: beside a
-// sensitive value or the key of a signature, and where the caller says so, as for the headers and paths that often hold credentials.
+// sensitive value, and where the caller says so, as for the headers and paths that often hold credentials.
 func (t *tables) quote(clause string, e typing.Expression, confidential bool) string {
 	if t.identifying {
 		return ""
 	}
-	typing.Walk(e, func(part typing.Expression) {
-		call, is := part.(*typing.Call)
-		confidential = confidential || part.Facts().Sensitive || is && call.Function.ID == function.HMACSHA256
-	})
+	typing.Walk(e, func(part typing.Expression) { confidential = confidential || part.Facts().Sensitive })
 	letters := []rune(strings.Join(strings.Fields(spelled(e, confidential)), " "))
 	if len(letters) > mostQuoted {
 		letters = append(letters[:mostQuoted], '…')

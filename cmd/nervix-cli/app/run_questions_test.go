@@ -108,11 +108,6 @@ CREATE EMITTER e FROM r TO KAFKA c TOPIC t ENCODE JSON INVOKE write_header('logi
 	require.Contains(t, errs, "a.jsonl, line 1: emitter 'e': error[cast_failed]: cannot cast value to I64, in the header 'login' = concat('…', ")
 }
 
-func TestAnErrorMasksTheKeyOfASignature(t *testing.T) {
-	_, errs := newDesk(t, map[string]string{"a.jsonl": `{"a":"x"}`}).ends(1, "", "run", "a.jsonl", "--set", "s = hmac_sha256('hunter', (a AS I64) AS STRING)")
-	require.Contains(t, errs, "s = hmac_sha256('…', ")
-}
-
 func TestAFailureOfAllRowsIsToldOnce(t *testing.T) {
 	many := func(row string) string { return strings.Repeat(" / "+row, 30) }
 	dated := func(format string) []string {
