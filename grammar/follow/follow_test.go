@@ -43,7 +43,7 @@ func TestWalk(t *testing.T) {
 	}{
 		{"DROP RELAY", 2, []string{"<a relay>", "IF"}, follow.Options{}},
 		{"DROP RELAY a b", 3, []string{"end"}, follow.Options{}},
-		{"SHOW", 1, []string{"CREATE", "CLUSTER", "TRANSACTIONS", "RELAY", "PLACEMENTS", "UDFS", "USERS", "GRANTS", "TOKENS", "MODELS", "GRAPH", "TRAFFIC", "ERRORS"}, follow.Options{}},
+		{"SHOW", 1, []string{"CREATE", "CLUSTER", "TRANSACTIONS", "RELAY", "PLACEMENTS", "UDFS", "USERS", "GRANTS", "TOKENS", "MODELS", "GRAPH", "TRAFFIC", "ERRORS", "TEXT"}, follow.Options{}},
 		{"CREATE SUBSCRIPTION s TO r WHERE", 6, []string{"<an expression>"}, follow.Options{}},
 	} {
 		t.Run(test.text, func(t *testing.T) {
