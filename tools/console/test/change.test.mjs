@@ -292,7 +292,9 @@ test('Stop, Start and the review name the rows of materialized relays, and only 
   assert.match(await stored(), /"id":1[^]*"id":2/);
 
   await run('STOP;', 'tables');
-  await says(draft(page), /^1 change$/); // The text has its START.
+  await until(async () => assert.doesNotMatch(await edited(page), /START/)); // An edit must not undo the STOP.
+  await rewrite(page, (text) => `${text} START;`);
+  await says(draft(page), /^1 change$/);
   await button(page, 'Review').click();
   await page.getByRole('checkbox', { name: /relay prices: 2 retained rows/ }).waitFor();
   assert.ok(await button(page, 'Commit').isDisabled());
