@@ -3,7 +3,7 @@
 modules of nervix-server: 128
 modules of nervix-cli: 118
 kilobytes of nervix-server: 129000
-kilobytes of nervix-cli: 110000
+kilobytes of nervix-cli: 112000
 kilobytes of our object files: 432000
 test binaries: 203
 test binaries of make test: 142

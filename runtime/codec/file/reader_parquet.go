@@ -24,7 +24,7 @@ type parquetRows struct {
 	fields, columns []int
 	// constants are the fields whose value stands in the name of a folder.
 	constants map[int]string
-	next            func() ([]arrow.Array, int, error)
+	next      func() ([]arrow.Array, int, error)
 	// values holds the next rows of those columns, of which most are converted at a time.
 	values     []arrow.Array
 	rows, most int
