@@ -1,7 +1,7 @@
 // Command peers feeds the same records to Nervix and to the stream processors that users would pick
 // instead, waits until every expected result is out, checks results, and compares CPU time.
 //
-//	make bench               # everything, about 35 minutes
+//	make bench               # everything, about 80 minutes, half of them for Flink
 //	make bench SCALE=20      # a twentieth of the records
 //	make bench BASE=COMMIT   # the working tree against a commit
 //	peers -bin DIR [-scale N] [-runs N] [-only REGEXP] [-noise PERCENT]
