@@ -52,7 +52,7 @@ func TestKillsLoseAndRepeatNothing(t *testing.T) {
 
 // order is a command that was given out under a reference of its own.
 type order struct {
-	reference, domain, text string
+	reference, text string
 	// apply changes what is expected.
 	apply func()
 	// lines are the lines of the first result; nil while there is none.
@@ -130,16 +130,16 @@ func (w *world) work() {
 }
 
 // order makes a command under a new reference.
-func (w *world) order(domain string) *order {
+func (w *world) order() *order {
 	reference, err := uuid.NewV7()
 	require.NoError(w.t, err)
-	return &order{reference: reference.String(), domain: domain, apply: func() {}}
+	return &order{reference: reference.String(), apply: func() {}}
 }
 
 // transaction gives the steps of a transaction over several requests, made when they are due.
 func (w *world) transaction(texts []string, apply func()) {
 	for _, text := range append(append([]string{"BEGIN;"}, texts...), "COMMIT;") {
-		o := w.order("graph")
+		o := w.order()
 		o.text, o.bound = text, true
 		w.steps = append(w.steps, o)
 	}
@@ -154,7 +154,7 @@ func (w *world) invent() *order {
 		return o
 	}
 	w.next++
-	o := w.order("graph")
+	o := w.order()
 	fresh := fmt.Sprintf("r%d", w.next)
 	old := ""
 	if existing := slices.Sorted(maps.Keys(w.relays)); len(existing) > 0 {
@@ -162,10 +162,8 @@ func (w *world) invent() *order {
 	}
 	switch choice := w.random.IntN(20); {
 	case choice == 0 && len(w.domains) < 12:
-		o.domain = ""
 		o.text, o.apply = "CREATE DOMAIN "+fresh+";", func() { w.domains[fresh] = false }
 	case choice == 1 && len(w.users) < 6:
-		o.domain = ""
 		o.text, o.apply = "CREATE USER "+fresh+" WITH PASSWORD 'secret';", func() { w.users = append(w.users, fresh) }
 	case choice < 5:
 		running := w.domains["graph"]
@@ -210,14 +208,13 @@ func (w *world) run(o *order) (*client.Result, bool) {
 	if o.bound {
 		c = w.bound
 	}
-	if o.domain != "" {
-		selected, err := c.SelectDomain(w.ctx, o.domain)
-		if err != nil {
-			w.lost(err)
-			return nil, false
-		}
-		require.NoError(w.t, selected.Err(), o.domain)
+	// A reference is bound to the selected domain, also for a command that needs none.
+	selected, err := c.SelectDomain(w.ctx, "graph")
+	if err != nil {
+		w.lost(err)
+		return nil, false
 	}
+	require.NoError(w.t, selected.Err())
 	result, err := c.Run(w.ctx, client.Command{Text: o.text, Reference: o.reference})
 	if err != nil {
 		w.lost(err)
