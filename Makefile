@@ -297,12 +297,13 @@ SCALE ?= 1
 BASE ?=
 BENCHFLAGS ?=
 bench: build ## Compare CPU time with peers, or with the commit BASE; SCALE=20 runs a twentieth, BENCHFLAGS='-only w1 -runs 1' a part
-	cd tools/bench && go build -o ../../$(BIN)/ ./peers ./engine ./broker $(if $(BASE),,./benthos)
+	cd tools/bench && go build -o ../../$(BIN)/ ./peers ./engine ./broker $(if $(BASE),,./benthos ./crossing)
 	$(if $(BASE),,test -d $(BIN)/tools || ! command -v micromamba >/dev/null || micromamba create -q -y -p $(abspath $(BIN))/tools -c conda-forge duckdb-cli miller jq)
 	$(if $(BASE),,! command -v micromamba >/dev/null || $(MAKE) $(BIN)/rabbitmq)
 	$(if $(BASE),,test -d $(BIN)/onnxruntime || ! command -v micromamba >/dev/null || micromamba create -q -y -p $(abspath $(BIN))/onnxruntime -c conda-forge python=3.12 'onnxruntime=*=*cpu*')
 	$(if $(BASE),,! command -v micromamba >/dev/null || $(MAKE) $(BIN)/flink)
 	$(BIN)/peers -bin $(BIN) -scale $(SCALE) $(if $(BASE),-base '$(BASE)') $(BENCHFLAGS)
+	$(if $(BASE)$(BENCHFLAGS),,$(BIN)/crossing -bin $(BIN) -records $$((2000000 / $(SCALE))) -only 'window-of|partitions-each-row')
 
 # The package has only Flink's archives. What it depends on is for Python.
 $(BIN)/flink:

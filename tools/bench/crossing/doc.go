@@ -8,13 +8,21 @@
 // record crosses twice. Each result is compared with its record, and must arrive exactly once.
 //
 // In the rows with a window, that sums the records beside the junction, and has a replica on three nodes. One closes
-// after 10 rows of a tenant, and the other keeps every record. The results of the windows are not checked here.
+// after 10 rows of a tenant, and the other keeps every record until the tenant's last. An emitter on the window's node posts
+// the results. Each tenant must get the right number of them, and they must add up to the sum of its records.
 //
 // The figure is the CPU time of all servers together, user and system, from the first post to the last result. One node
 // and three take turns, and each figure is the median of the runs. It needs the /proc of Linux.
 //
-// The rows partitions-… send records of 60 bytes through a window for each of 1,000 tenants, and check every result. They
-// compare the records a second of one server with 1 and 4 partitions, and the CPU time of three nodes that all take posts.
+// The rows partitions-… give a file with records of 60 bytes to a window for each tenant, and check every result.
+// They compare the records a second of one server with 1 and 4 partitions, from the START to the last result. The source has
+// its default mode, so the rows are saved. The rows spread-… post the same records to three nodes, and compare the CPU time of those.
+//
+// With one partition, the reading, the saves and the emitter already run on another core than the window. On two cores,
+// partitions can therefore multiply the rate by at most 2 divided by the busy cores of one partition. The goal is for
+// partitions-each-row, whose moving median for 100 tenants is most of the work. The other rows have 1,000 tenants.
+//
+// make bench runs the rows that have a goal. A goal that is missed does not fail the command.
 //
 // The row latency finds the highest rate of small posts, and then times every record at half of it.
 //

@@ -39,7 +39,8 @@ func (o options) reportLatency(ctx context.Context, input *records) error {
 // delays spreads the posts evenly over a span, and returns the sorted delays of all records. Each counts from when its post
 // was due, so a server that holds the senders back cannot hide that.
 func (r run) delays(ctx context.Context, span time.Duration) (delays []time.Duration, err error) {
-	err = judged(ctx, r.binaries, r.nodes, r.input.out, func(ctx context.Context, c *localcluster.Cluster, j *judge, sink string) error {
+	j := r.judge()
+	err = judged(ctx, r.binaries, r.nodes, j, func(ctx context.Context, c *localcluster.Cluster, sink string) error {
 		if err := r.install(ctx, c, sink); err != nil {
 			return err
 		}

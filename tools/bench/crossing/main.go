@@ -18,8 +18,11 @@ type row struct {
 	perPost int
 	// acked sources wait for the sink. Branched records have 1,000 tenants.
 	acked, branched bool
-	// window is the number of rows at which a window beside the junction closes for each tenant; 0 is no window.
+	// window is the number of rows at which a window beside the junction closes for each tenant, if the tenant has as many.
+	// 0 is no window.
 	window int
+	// goal is the most times of one process that three should take.
+	goal string
 }
 
 var rows = []row{
@@ -27,8 +30,8 @@ var rows = []row{
 	{name: "small", perPost: 100},
 	{name: "acked", perPost: 1000, acked: true},
 	{name: "branched", perPost: 1000, acked: true, branched: true},
-	{name: "window-of-10", perPost: 1000, acked: true, branched: true, window: 10},
-	{name: "window-of-all", perPost: 1000, acked: true, branched: true, window: 60_000},
+	{name: "window-of-10", perPost: 1000, acked: true, branched: true, window: 10, goal: "1.8"},
+	{name: "window-of-all", perPost: 1000, acked: true, branched: true, window: 60_000, goal: "1.8"},
 }
 
 type options struct {
@@ -41,7 +44,7 @@ func main() {
 	flag.StringVar(&o.binaries, "bin", "bin", "directory of nervix-server and nervix-cli")
 	flag.StringVar(&o.only, "only", "", "regular expression for the names of the rows")
 	flag.StringVar(&o.profiles, "profiles", "", "directory for CPU profiles; empty makes none")
-	flag.IntVar(&o.records, "records", 1_000_000, "records of a run")
+	flag.IntVar(&o.records, "records", 1_000_000, "records of a run, rounded up to 10 for each tenant")
 	flag.IntVar(&o.runs, "runs", 3, "runs of each row on one node and on three")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -58,12 +61,17 @@ func (o options) report(ctx context.Context) error {
 		return err
 	}
 	chosen := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !only.MatchString(r.name) })
-	windows := slices.DeleteFunc(slices.Clone(keyedWindows), func(w keyedWindow) bool { return !only.MatchString(w.name) })
+	windows := slices.DeleteFunc(slices.Clone(keyedWindows), func(w keyedWindow) bool { return !only.MatchString("partitions-" + w.name) })
+	spread := slices.DeleteFunc(slices.Clone(keyedWindows), func(w keyedWindow) bool { return !only.MatchString("spread-" + w.name) })
 	latency := only.MatchString(latencyRow.name)
-	if len(chosen)+len(windows) == 0 && !latency || o.records < 1 || o.runs < 1 {
+	if len(chosen)+len(windows)+len(spread) == 0 && !latency || o.records < 1 || o.runs < 1 {
 		return fmt.Errorf("nothing to do: %d rows, %d records, %d runs", len(chosen), o.records, o.runs)
 	}
+	o.records += (10*tenants - o.records%(10*tenants)) % (10 * tenants)
 	if err := o.comparePartitions(ctx, windows); err != nil {
+		return err
+	}
+	if err := o.reportSpread(ctx, spread); err != nil {
 		return err
 	}
 	input := newRecords(o.records)
@@ -73,8 +81,8 @@ func (o options) report(ctx context.Context) error {
 	if err != nil || len(chosen) == 0 {
 		return err
 	}
-	fmt.Println("| row | records a post | acknowledged | branches | CPU s per million: one process | three | times | more for each crossing |")
-	fmt.Println("| --- | --: | --- | --: | --: | --: | --: | --: |")
+	fmt.Println("| row | records a post | acknowledged | branches | CPU s per million: one process | three | times | goal: at most | more for each crossing |")
+	fmt.Println("| --- | --: | --- | --: | --: | --: | --: | --: | --: |")
 	for _, r := range chosen {
 		if err := o.compare(ctx, r, input); err != nil {
 			return fmt.Errorf("%s: %w", r.name, err)
@@ -105,7 +113,7 @@ func (o options) compare(ctx context.Context, r row, input *records) error {
 	if r.branched {
 		branches = tenants
 	}
-	fmt.Printf("| %s | %d | %s | %d | %.2f | %.2f | %.1f | %.2f |\n", r.name, r.perPost, acked, branches, one, three, three/one, (three-one)/2)
+	fmt.Printf("| %s | %d | %s | %d | %.2f | %.2f | %.2f | %s | %.2f |\n", r.name, r.perPost, acked, branches, one, three, three/one, r.goal, (three-one)/2)
 	return nil
 }
 

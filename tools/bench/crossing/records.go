@@ -16,18 +16,23 @@ const (
 	letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789 _-"
 )
 
-// records are the lines that are posted and those that must come out, by id.
-type records struct{ in, out [][]byte }
+// records are the lines that are posted and those that must come out, by id. The tenants have equal shares.
+type records struct {
+	in, out [][]byte
+	// amounts has the sum of each tenant. Halves add up exactly in any order.
+	amounts [tenants]float64
+}
 
 func newRecords(count int) *records {
 	const form = `{"id":%d,"value":"%s","tenant":"t%d","amount":%d.5,"ts":"%s"}` + "\n"
 	r, random, start := &records{}, rand.New(rand.NewPCG(1, 2)), time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-	for id := range count {
+	for id, place := range random.Perm(count) {
 		value := make([]byte, 80+random.IntN(41))
 		for i := range value {
 			value[i] = letters[random.IntN(len(letters))]
 		}
-		tenant, amount, at := random.IntN(tenants), random.IntN(10_000), start.Add(time.Duration(id)*time.Second).Format("2006-01-02T15:04:05+00:00")
+		tenant, amount, at := place%tenants, random.IntN(10_000), start.Add(time.Duration(id)*time.Second).Format("2006-01-02T15:04:05+00:00")
+		r.amounts[tenant] += float64(amount) + 0.5
 		r.in = append(r.in, fmt.Appendf(nil, form, id, value, tenant, amount, at))
 		r.out = append(r.out, fmt.Appendf(nil, form, id, bytes.ToUpper(value), tenant, amount, at))
 	}
@@ -39,6 +44,8 @@ type judge struct {
 	want [][]byte
 	// done is closed when all results have arrived, or a wrong one.
 	done chan struct{}
+	// windows is nil for a graph without any beside the junction.
+	windows *windows
 
 	mu      sync.Mutex
 	seen    []time.Time // when each result has arrived
@@ -54,6 +61,9 @@ func (j *judge) ServeHTTP(_ http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
 		panic(http.ErrAbortHandler)
+	}
+	if r.URL.Path == "/totals" {
+		body = j.windows.add(body)
 	}
 	j.take(body)
 }

@@ -24,9 +24,27 @@ func TestJudgeTakesOnlyEachResultOnce(t *testing.T) {
 	}
 }
 
+func TestJudgeAddsUpTheWindowsOfEachTenant(t *testing.T) {
+	r := run{row: row{window: 1}, input: newRecords(2 * tenants)}
+	all := bytes.Join(r.input.out, nil) // a window of one row has its tenant and amount
+	for verdict, results := range map[string][]byte{
+		"": all, "2999 of 3000 results": all[len(r.input.out[0]):], "is wrong": bytes.Replace(all, []byte(".5,"), []byte(","), 1),
+		"twice": append(bytes.Clone(all), `{"tenant":"t1","amount":0}`...),
+	} {
+		j := r.judge()
+		j.take(all)
+		if j.take(j.windows.add(results)); verdict == "" {
+			require.NoError(t, j.verdict())
+		} else {
+			require.ErrorContains(t, j.verdict(), verdict)
+		}
+	}
+}
+
 func TestGraphsAreValid(t *testing.T) {
+	input := newRecords(10 * tenants)
 	for _, r := range rows {
-		script := "CREATE DOMAIN bench; USE bench;" + strings.Join(r.parts("http://127.0.0.1:1"), "\n")
+		script := "CREATE DOMAIN bench; USE bench;" + strings.Join(run{row: r, input: input}.parts("http://127.0.0.1:1"), "\n")
 		require.Empty(t, check.New(check.Options{}).Script(script, func(int) {}), r.name)
 	}
 }

@@ -54,7 +54,7 @@ var graph = []string{
 	COMMIT;`,
 }
 
-func (r row) parts(sink string) (parts []string) {
+func (r run) parts(sink string) (parts []string) {
 	mode, branch, key := "NO_ACK SEQUENTIAL", "UNBRANCHED", ""
 	if r.acked {
 		mode = "ACK PARALLEL MAX 4096 ACK TIMEOUT 1m"
@@ -64,9 +64,7 @@ func (r row) parts(sink string) (parts []string) {
 	}
 	for i, part := range graph {
 		if i == 1 && r.window > 0 {
-			part += fmt.Sprintf(`CREATE SCHEMA total (amount F64); CREATE RELAY totals SCHEMA total $BRANCH;
-				CREATE WINDOW PROCESSOR sums FROM received WIDTH %d MESSAGES STEP %[1]d MESSAGES $BRANCH TO totals SET amount = SUM(input.amount) ON MESSAGE ERROR LOG;`, r.window)
-			part = "BEGIN;" + part + "COMMIT;"
+			part = "BEGIN;" + part + fmt.Sprintf(windowGraph, r.width()) + "COMMIT;"
 		}
 		parts = append(parts, strings.NewReplacer("$MODE", mode, "$BRANCH", branch, "$KEY", key, "$SINK", sink).Replace(part))
 	}
@@ -85,8 +83,8 @@ type run struct {
 	around func(c *localcluster.Cluster, work func() error) error
 }
 
-// judged lends work a cluster that has not started, and a sink that must get exactly some results.
-func judged(ctx context.Context, binaries string, nodes int, results [][]byte, work func(context.Context, *localcluster.Cluster, *judge, string) error) (err error) {
+// judged lends work a cluster that has not started, and the address of a judge, who must be content afterwards.
+func judged(ctx context.Context, binaries string, nodes int, j *judge, work func(context.Context, *localcluster.Cluster, string) error) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	directory, err := os.MkdirTemp("", "nervix-crossing-")
@@ -94,15 +92,15 @@ func judged(ctx context.Context, binaries string, nodes int, results [][]byte, w
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(directory)) }()
-	j := newJudge(results)
 	sink := httptest.NewServer(j)
 	defer sink.Close()
-	c, err := localcluster.New(ctx, directory, localcluster.Config{Binaries: binaries, Nodes: nodes, Settings: map[string]string{"node-unavailability-interval": "10m"}})
+	settings := map[string]string{"node-unavailability-interval": "10m", "source-folders": directory}
+	c, err := localcluster.New(ctx, directory, localcluster.Config{Binaries: binaries, Nodes: nodes, Settings: settings})
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
-	if err := work(ctx, c, j, sink.URL); err != nil {
+	if err := work(ctx, c, sink.URL); err != nil {
 		return errors.Join(err, j.verdict())
 	}
 	// What the drain brings must not be more.
@@ -111,18 +109,15 @@ func judged(ctx context.Context, binaries string, nodes int, results [][]byte, w
 
 // measure returns the CPU time of the servers.
 func (r run) measure(ctx context.Context) (spent time.Duration, err error) {
-	err = judged(ctx, r.binaries, r.nodes, r.input.out, func(ctx context.Context, c *localcluster.Cluster, j *judge, sink string) error {
+	j := r.judge()
+	err = judged(ctx, r.binaries, r.nodes, j, func(ctx context.Context, c *localcluster.Cluster, sink string) error {
 		if err := r.install(ctx, c, sink); err != nil {
 			return err
 		}
 		work := func() error {
-			before, err := processorTimes(c)
-			if err == nil {
-				err = r.send(ctx, c.Nodes[0], j)
-			}
-			after, unread := processorTimes(c)
-			spent = total(after) - total(before)
-			return errors.Join(err, unread)
+			_, each, err := timed(c, func() error { return r.send(ctx, c.Nodes[0], j) })
+			spent = total(each)
+			return err
 		}
 		if r.around != nil {
 			return r.around(c, work)
@@ -165,6 +160,10 @@ func execute(ctx context.Context, c *localcluster.Cluster, statements ...string)
 		return err
 	}
 	defer session.Close(ctx)
+	return executeIn(ctx, session, statements...)
+}
+
+func executeIn(ctx context.Context, session *client.Client, statements ...string) error {
 	for _, statement := range statements {
 		result, err := session.Execute(ctx, statement)
 		if err == nil {
@@ -230,6 +229,21 @@ func post(ctx context.Context, web *http.Client, to *localcluster.Node, body []b
 		err = fmt.Errorf("a post was answered %s: %s", response.Status, answer)
 	}
 	return err
+}
+
+// timed returns how long some work took, and the CPU time that each server spent meanwhile.
+func timed(c *localcluster.Cluster, work func() error) (time.Duration, []time.Duration, error) {
+	before, err := processorTimes(c)
+	began := time.Now()
+	if err = errors.Join(err, work()); err != nil {
+		return 0, nil, err
+	}
+	took := time.Since(began)
+	spent, err := processorTimes(c)
+	for i := range spent {
+		spent[i] -= before[i]
+	}
+	return took, spent, err
 }
 
 // processorTimes returns the user and system time of each server.
