@@ -44,6 +44,39 @@ func (q quickSnappy) DecodeWithError(to, from []byte) ([]byte, error) {
 	return compress.Decode(q.Codec, to, from)
 }
 
+// columnReader reads one column of Parquet, by itself as long as the pages are usual.
+type columnReader struct {
+	flat    *flatColumn
+	general *pqarrow.ColumnReader
+	// ahead counts the rows that flat has given and general has not.
+	ahead int64
+}
+
+// next returns the next rows, or io.EOF.
+func (c *columnReader) next(rows int64) (arrow.Array, error) {
+	if c.flat != nil {
+		switch column := c.flat.next(int(rows)); {
+		case column == nil:
+			c.flat = nil
+		case column.Len() == 0:
+			return nil, io.EOF
+		default:
+			c.ahead += int64(column.Len())
+			return column, nil
+		}
+	}
+	for {
+		chunks, err := c.general.NextBatch(cmp.Or(min(c.ahead, rows), rows))
+		if err != nil || chunks.Len() == 0 {
+			return nil, cmp.Or(err, io.EOF)
+		}
+		if c.ahead == 0 {
+			return columnar.Concat(chunks.Chunks())
+		}
+		c.ahead -= int64(chunks.Len())
+	}
+}
+
 // nextColumns reads the wanted columns of Parquet side by side.
 func (t *Table) nextColumns(s *Stream, rows int64) (Batch, error) {
 	batch, failures := Batch{columns: make([]arrow.Array, len(t.readers))}, make([]error, len(t.readers))
@@ -51,12 +84,8 @@ func (t *Table) nextColumns(s *Stream, rows int64) (Batch, error) {
 		if t.readers[i] == nil {
 			return
 		}
-		failures[i] = s.Guarded(Parquet, func() error {
-			chunks, err := t.readers[i].NextBatch(rows)
-			if err != nil || chunks.Len() == 0 {
-				return cmp.Or(err, io.EOF)
-			}
-			batch.columns[i], err = columnar.Concat(chunks.Chunks())
+		failures[i] = s.Guarded(Parquet, func() (err error) {
+			batch.columns[i], err = t.readers[i].next(rows)
 			return err
 		})
 	})
@@ -134,7 +163,7 @@ func (s *Stream) openParquet(from Seekable, served bool) (*Table, error) {
 		properties.BufferSize = max(properties.BufferSize, int64(min(columnBytes, servedBytes/max(1, meta.Schema.NumColumns()))))
 	}
 	t.next = s.checked(func() (Batch, error) { return t.nextColumns(s, step) }, step, from, meta)
-	err = t.describe(opened, room)
+	err = t.describe(opened, flatColumn{file: from, meta: meta, properties: properties, most: room.most})
 	if err == nil && len(t.readers) == 0 {
 		err = s.Unusable("it has no column")
 	}
@@ -144,14 +173,14 @@ func (s *Stream) openParquet(from Seekable, served bool) (*Table, error) {
 	return t, nil
 }
 
-// describe finds the types of the columns of Parquet, and makes their readers.
-func (t *Table) describe(opened *pqfile.Reader, room bounded) (err error) {
+// describe finds the types of the columns of Parquet, and makes their readers. flat has what those of the file share.
+func (t *Table) describe(opened *pqfile.Reader, flat flatColumn) (err error) {
 	meta := opened.MetaData()
 	t.Int96, err = int96AsBytes(meta)
 	if err != nil {
 		return err
 	}
-	reader, err := pqarrow.NewFileReader(opened, pqarrow.ArrowReadProperties{PreAllocBinaryData: true}, room)
+	reader, err := pqarrow.NewFileReader(opened, pqarrow.ArrowReadProperties{PreAllocBinaryData: true}, flat.properties.Allocator())
 	if err != nil {
 		return err
 	}
@@ -173,11 +202,24 @@ func (t *Table) describe(opened *pqfile.Reader, room bounded) (err error) {
 	if found := meta.KeyValueMetadata().FindValue(pandasKey); found != nil {
 		t.Pandas = *found
 	}
-	t.readers, t.Schema, err = reader.GetFieldReaders(context.Background(), indexes(meta.Schema.NumColumns()), indexes(opened.NumRowGroups()))
-	if err == nil && t.Pandas == "" {
+	general, shape, err := reader.GetFieldReaders(context.Background(), indexes(meta.Schema.NumColumns()), indexes(opened.NumRowGroups()))
+	if err != nil {
+		return err
+	}
+	t.Schema = shape
+	if t.Pandas == "" {
 		t.Pandas, _ = t.Schema.Metadata().GetValue(pandasKey)
 	}
-	return err
+	for i := range general {
+		t.readers = append(t.readers, &columnReader{general: general[i]})
+		field := &reader.Manifest.Fields[i]
+		if width, is := flatWidth(field, meta); is && len(general) == len(reader.Manifest.Fields) {
+			own := flat
+			own.index, own.to, own.width = field.ColIndex, field.Field.Type, width
+			t.readers[i].flat = &own
+		}
+	}
+	return nil
 }
 
 // checkArrowSchema checks the schema that writers with Arrow leave in a file.

@@ -11,7 +11,6 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/memory"
-	"github.com/apache/arrow-go/v18/parquet/pqarrow"
 	"github.com/apache/arrow-go/v18/parquet/schema"
 
 	"nervix/runtime/columnar"
@@ -32,7 +31,7 @@ type Table struct {
 	// next returns the next batch, or io.EOF.
 	next func() (Batch, error)
 	// readers are those of Parquet, with nil for the columns that nobody wants, and rows is what its footer counts.
-	readers []*pqarrow.ColumnReader
+	readers []*columnReader
 	rows    int64
 	// declared holds the types of the columns that the Arrow module reads as others with the same layout.
 	declared map[int]arrow.DataType

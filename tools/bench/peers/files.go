@@ -71,9 +71,9 @@ var fileRows = []fileRow{
 		},
 	},
 	rewritingRow("csv-filter", ".csv", duckdbCSV, 1.2),
-	totalsRow("csv-totals", ".csv", duckdbCSV, 1.2),
+	totalsRow("csv-totals", ".csv", duckdbCSV, 1),
 	rewritingRow("pq-filter", ".parquet", "'$IN'", 2),
-	totalsRow("pq-totals", ".parquet", "'$IN'", 2),
+	totalsRow("pq-totals", ".parquet", "'$IN'", 1.2),
 }
 
 const duckdbCSV = `read_csv('$IN', auto_detect = false, header = true, columns = {id: 'BIGINT', value: 'VARCHAR', tenant: 'VARCHAR', amount: 'DOUBLE', ts: 'VARCHAR'})`
