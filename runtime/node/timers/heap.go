@@ -1,9 +1,16 @@
 package timers
 
-import "container/heap"
-
 // Heap orders items by the instants at which they are due. The zero heap is empty.
-type Heap[T timed] struct{ list []T }
+type Heap[T timed] struct {
+	list []T
+	// entries stand beside the items, so that ordering them visits none.
+	entries []entry
+}
+
+type entry struct {
+	due   int64
+	timer *Timer
+}
 
 // timed is what a heap orders: pointers to structs that embed a Timer.
 type timed interface{ heapEntry() *Timer }
@@ -28,17 +35,28 @@ func (s *Heap[T]) Arm(item T, due int64) {
 	switch {
 	case a.slot == 0:
 		a.due = due
-		heap.Push(s, item)
+		s.list, s.entries = append(s.list, item), append(s.entries, entry{due, a})
+		a.slot = len(s.list)
+		s.up(a.slot - 1)
 	case a.due != due:
-		a.due = due
-		heap.Fix(s, a.slot-1)
+		a.due, s.entries[a.slot-1].due = due, due
+		s.fix(a.slot - 1)
 	}
 }
 
 // Disarm takes an item out, if it is there.
 func (s *Heap[T]) Disarm(item T) {
-	if slot := item.heapEntry().slot; slot > 0 {
-		heap.Remove(s, slot-1)
+	a := item.heapEntry()
+	if a.slot == 0 {
+		return
+	}
+	at, last := a.slot-1, len(s.list)-1
+	s.swap(at, last)
+	clear(s.list[last:])
+	clear(s.entries[last:])
+	s.list, s.entries, a.slot = s.list[:last], s.entries[:last], 0
+	if at < last {
+		s.fix(at)
 	}
 }
 
@@ -47,7 +65,7 @@ func (s *Heap[T]) Next() (int64, bool) {
 	if len(s.list) == 0 {
 		return 0, false
 	}
-	return s.list[0].heapEntry().due, true
+	return s.entries[0].due, true
 }
 
 // Expired returns an item that is due, until it is armed or disarmed; the zero T when there is none.
@@ -58,33 +76,34 @@ func (s *Heap[T]) Expired(now int64) (item T) {
 	return item
 }
 
-// Len implements heap.Interface.
+// Len is the number of items.
 func (s *Heap[T]) Len() int { return len(s.list) }
 
-// Less implements heap.Interface.
-func (s *Heap[T]) Less(i, j int) bool {
-	return s.list[i].heapEntry().due < s.list[j].heapEntry().due
+// fix moves an item to its place.
+func (s *Heap[T]) fix(at int) {
+	from := at
+	for child := 2*at + 1; child < len(s.entries); child = 2*at + 1 {
+		if child+1 < len(s.entries) && s.entries[child+1].due < s.entries[child].due {
+			child++
+		}
+		if s.entries[child].due >= s.entries[at].due {
+			break
+		}
+		s.swap(at, child)
+		at = child
+	}
+	if at == from {
+		s.up(at)
+	}
 }
 
-// Swap implements heap.Interface.
-func (s *Heap[T]) Swap(i, j int) {
-	s.list[i], s.list[j] = s.list[j], s.list[i]
-	s.list[i].heapEntry().slot, s.list[j].heapEntry().slot = i+1, j+1
+func (s *Heap[T]) up(at int) {
+	for ; at > 0 && s.entries[at].due < s.entries[(at-1)/2].due; at = (at - 1) / 2 {
+		s.swap(at, (at-1)/2)
+	}
 }
 
-// Push implements heap.Interface.
-func (s *Heap[T]) Push(x any) {
-	item := x.(T)
-	s.list = append(s.list, item)
-	item.heapEntry().slot = len(s.list)
-}
-
-// Pop implements heap.Interface.
-func (s *Heap[T]) Pop() any {
-	last := len(s.list) - 1
-	item := s.list[last]
-	var none T
-	s.list[last], s.list = none, s.list[:last]
-	item.heapEntry().slot = 0
-	return item
+func (s *Heap[T]) swap(i, j int) {
+	s.list[i], s.list[j], s.entries[i], s.entries[j] = s.list[j], s.list[i], s.entries[j], s.entries[i]
+	s.entries[i].timer.slot, s.entries[j].timer.slot = i+1, j+1
 }

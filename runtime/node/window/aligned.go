@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"nervix/generated/revision"
+	"nervix/runtime/batch"
 	"nervix/runtime/clock"
+	"nervix/runtime/watermark"
 )
 
 // grid holds the starts of ALIGNED windows.
@@ -80,12 +82,17 @@ func (g grid) first(at int64) int64 {
 func (w *Set) arriveAligned(state *window, at, closed int64, values arguments, row int) bool {
 	if !w.slot.has(at) { // a division takes as long as all the rest
 		w.slot = w.grid.slot(at)
+		w.earliest = w.slot.start
+		if w.grid.width > w.grid.step {
+			w.earliest = w.grid.first(at)
+			w.slot.end = clock.Add(w.earliest, w.grid.width)
+			w.slot.from, w.slot.to = max(w.slot.from, clock.Sub(w.slot.end, w.grid.step)), min(w.slot.to, w.slot.end)
+			if w.earliest == math.MinInt64 || w.slot.end == math.MaxInt64 {
+				w.slot.to = w.slot.from // it is cut off, and tells nothing of other times
+			}
+		}
 	}
-	first, last, end := w.slot.start, w.slot.start, w.slot.end
-	if w.grid.width > w.grid.step {
-		first = w.grid.first(at)
-		end = clock.Add(first, w.grid.width)
-	}
+	first, last, end := w.earliest, w.slot.start, w.slot.end
 	if end <= closed {
 		w.Late++
 		first = w.grid.first(closed)
@@ -104,7 +111,43 @@ func (w *Set) arriveAligned(state *window, at, closed int64, values arguments, r
 	p := w.paneOf(state, first, last)
 	state.slide.expect(p, len(state.panes) > before)
 	w.retain(state, p, at, values, row)
+	if end > closed {
+		w.filling = p
+	}
 	return true
+}
+
+const longestRun = 512
+
+// followRun adds the rows behind one that count in the same windows, without branches. It returns their number.
+func (w *Set) followRun(r *Rows, values arguments, row int, now int64) int {
+	p, most := w.filling, min(r.Count-row-1, longestRun)
+	if w.drops {
+		most = min(most, droppedRows-1-p.rows()) // retain sums them up
+	}
+	w.run = w.run[:0]
+	for i := row + 1; len(w.run) < most; i++ {
+		next := batch.RowAt(r.Selection, i)
+		at := r.Times[next]
+		if !w.slot.has(at) || r.Marks != nil && !w.plan.UntilEnd && (r.Marks[next] == watermark.Undated || clock.Sub(r.Marks[next], w.plan.Alignment.Lateness) >= w.slot.end) {
+			break
+		}
+		if w.histograms {
+			if _, cause := w.unfit(values, i); cause != nil {
+				break
+			}
+		}
+		if at > w.Latest && at <= now {
+			w.Latest, w.arrived = at, w.Running
+		}
+		w.run, w.row = append(w.run, at), next
+	}
+	if len(w.run) > 0 {
+		before := p.bytes
+		p.appendRun(w.run, values, row+1)
+		w.rows, w.bytes, w.saved.changes = w.rows+len(w.run), w.bytes+p.bytes-before, w.saved.changes+len(w.run)
+	}
+	return len(w.run)
 }
 
 // EndAfter returns the first end of an ALIGNED window behind a time, whether that window has rows or not.

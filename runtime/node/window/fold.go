@@ -2,6 +2,7 @@ package window
 
 import (
 	"cmp"
+	"math"
 	"strings"
 
 	"nervix/generated/revision"
@@ -10,8 +11,9 @@ import (
 // fold adds some rows of a pane without their tallies, and returns what number does.
 func (s *summary) fold(p *pane, from, to int) []int32 {
 	groups := s.number(p, from, to)
-	for i, group := range groups {
-		record, at := s.record(int(group)), p.times[from+i]
+	words, each := s.words, s.wordsEach
+	for i, at := range p.times[from:to] {
+		record := words[int(groups[i])*each:][:keyWords]
 		record[rowsWord]++
 		record[lowWord], record[highWord] = uint64(min(int64(record[lowWord]), at)), uint64(max(int64(record[highWord]), at))
 	}
@@ -25,12 +27,7 @@ func (s *summary) fold(p *pane, from, to int) []int32 {
 				}
 			}
 		case adding:
-			values := &p.values[slot.Argument]
-			for n, group := range groups {
-				if !values.isNull(from + n) {
-					s.total(int(group), slot).add(slot.value, values.bits(from+n))
-				}
-			}
+			s.foldTotal(slot, &p.values[slot.Argument], from, groups)
 		case choosing:
 			s.foldChoice(slot, p, from, groups)
 		case spreading:
@@ -125,7 +122,21 @@ func (s *summary) beats(slot *slot, group int, order uint64, text string, at int
 
 func (s *summary) foldChoice(slot *slot, p *pane, from int, groups []int32) {
 	values, keys := &p.values[slot.Argument], &p.values[slot.by]
+	// Most rows lose against the choice of their group, and a number tells that at once.
+	numbers, flipped := keys.words(), uint64(0)
+	if slot.Aggregate != revision.AggregateMax && slot.Aggregate != revision.AggregateArgMax {
+		flipped = math.MaxUint64
+	}
+	if slot.key == noForm {
+		numbers = nil
+	}
+	words, each := s.words, s.wordsEach
 	for n, number := range groups {
+		if numbers != nil {
+			if choice := words[int(number)*each+slot.word:][:choiceWords]; choice[chosenWord] != 0 && orderOf(slot.key, numbers[from+n])^flipped < choice[orderWord]^flipped {
+				continue
+			}
+		}
 		row, group, order, text := from+n, int(number), uint64(0), ""
 		switch {
 		case values.isNull(row) || keys.isNull(row):
@@ -133,12 +144,12 @@ func (s *summary) foldChoice(slot *slot, p *pane, from int, groups []int32) {
 		case slot.key == textForm:
 			text = keys.texts[row]
 		case slot.key != noForm:
-			order = orderOf(slot.key, keys.bits(row))
+			order = orderOf(slot.key, numbers[row])
 		}
-		if !s.beats(slot, group, order, text, p.times[row]) {
+		choice := words[group*each+slot.word:][:choiceWords]
+		if (numbers == nil || order == choice[orderWord]) && !s.beats(slot, group, order, text, p.times[row]) {
 			continue
 		}
-		choice := s.record(group)[slot.word:]
 		if choice[chosenWord], choice[orderWord], choice[timeWord] = borrowed, order, uint64(p.times[row]); slot.key == textForm {
 			s.textsOf(group)[slot.keyText] = text
 		}

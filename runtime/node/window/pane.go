@@ -98,6 +98,34 @@ func (p *pane) append(time int64, values arguments, row int) {
 	p.bytes += 8
 }
 
+// appendRun is append for the rows from one on, which have some times.
+func (p *pane) appendRun(times []int64, values arguments, row int) {
+	for i := range p.values {
+		to, a := &p.values[i], &values[i]
+		switch {
+		case a.nulls != nil || a.lists != nil:
+			for n := range times {
+				p.bytes += a.appendTo(to, len(p.times)+n, row+n)
+			}
+			continue
+		case a.integers != nil:
+			to.integers = append(to.integers, a.integers[row:][:len(times)]...)
+		case a.naturals != nil:
+			to.naturals = append(to.naturals, a.naturals[row:][:len(times)]...)
+		case a.reals != nil:
+			to.reals = append(to.reals, a.reals[row:][:len(times)]...)
+		case a.texts != nil:
+			for n := range times {
+				text := a.recent.clone(a.texts.Value(row + n))
+				to.texts, p.bytes = append(to.texts, text), p.bytes+int64(len(text))
+			}
+		}
+		p.bytes += 8 * int64(len(times))
+	}
+	p.times = append(p.times, times...)
+	p.bytes += 8 * int64(len(times))
+}
+
 // leave removes the first rows.
 func (p *pane) leave(leaving int) {
 	p.times = shift(p.times, leaving)
@@ -301,8 +329,22 @@ func (s *series) bits(row int) uint64 {
 	return math.Float64bits(s.reals[row])
 }
 
+// words returns the bits of all values, if they are no texts and no collections.
+func (s *series) words() []uint64 {
+	switch {
+	case s.integers != nil:
+		return arrow.GetData[uint64](arrow.GetBytes(s.integers))
+	case s.reals != nil:
+		return arrow.GetData[uint64](arrow.GetBytes(s.reals))
+	}
+	return s.naturals
+}
+
 // recentTexts holds short values that grouped fields have had, by their hashes. They repeat, and need one copy only.
-type recentTexts [1 << recentBits][2]string
+type recentTexts [1 << recentBits][2]struct {
+	first, second uint64
+	text          string
+}
 
 const recentBits, recentLength = 11, 64
 
@@ -312,17 +354,14 @@ func (r *recentTexts) clone(text string) string {
 		return strings.Clone(text)
 	}
 	// A collision costs a copy and no more, so the hash is a cheap one. Two places for each keep a pair from taking turns.
-	hash := uint64(0)
-	for i := range len(text) {
-		hash = hash*131 + uint64(text[i])
+	first, second := textWords(text)
+	kept := &r[(first+second)*golden>>(64-recentBits)]
+	for i := range kept {
+		if k := &kept[i]; k.first == first && k.second == second && (first != longText || k.text == text) {
+			return k.text
+		}
 	}
-	kept := &r[hash*0x9e3779b97f4a7c15>>(64-recentBits)]
-	switch text {
-	case kept[0]:
-		return kept[0]
-	case kept[1]:
-		return kept[1]
-	}
-	kept[0], kept[1] = strings.Clone(text), kept[0]
-	return kept[0]
+	kept[1] = kept[0]
+	kept[0].first, kept[0].second, kept[0].text = first, second, strings.Clone(text)
+	return kept[0].text
 }

@@ -62,6 +62,12 @@ func (w *Set) ended(state *window, at, closed int64) bool {
 
 // runOf returns the run that a row at a time belongs to. The row may join two.
 func (w *Set) runOf(state *window, at int64) *pane {
+	if count := len(state.panes); count > 0 {
+		if p := state.panes[count-1]; at >= p.last && clock.Sub(at, p.last) < w.plan.Gap {
+			p.last = at
+			return p
+		}
+	}
 	index := w.reaching(state, at)
 	joins := func(index int) bool {
 		return index < len(state.panes) && clock.Sub(state.panes[index].first, at) < w.plan.Gap

@@ -20,8 +20,13 @@ import (
 type Set struct {
 	plan *revision.WindowProcessor
 	grid grid
-	// slot is the last window of the latest row.
-	slot span
+	// slot has the start of the last window of the latest row, and the times that share all its windows. The first of those
+	// lies between earliest and the end of slot.
+	slot     span
+	earliest int64
+	// filling is the pane that a row has just come to in time, and run has the times of those that follow it.
+	filling *pane
+	run     []int64
 	// endless is what Endless tells, and histograms tells that some aggregate is one.
 	endless, histograms bool
 	// stored is nil without ledgers.
@@ -202,8 +207,9 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 		w.foldBatch(w.found[0], &r, values)
 		r.Count = 0
 	}
-	latest := w.Latest
-	for i := range r.Count {
+	latest, inRuns := w.Latest, r.Branches.Row == nil && !r.Undated && w.plan.Emit == nil
+	for i := 0; i < r.Count; i++ {
+		w.filling = nil
 		w.row = batch.RowAt(r.Selection, i)
 		state, mark := w.found[0], watermark.None
 		if r.Branches.Row != nil {
@@ -225,8 +231,11 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 			w.arrive(state, r.Times[w.row], values, i, now)
 		case !w.arriveDated(state, r.Times[w.row], mark, values, i, now):
 			refused = append(refused, Failed{w.row, -1, ErrLate, ""})
+		case inRuns && w.filling != nil:
+			i += w.followRun(&r, values, i, now)
 		}
 	}
+	w.filling = nil
 	w.enterPlaced(r.Count, values, now)
 	for _, state := range w.found {
 		w.arm(state)

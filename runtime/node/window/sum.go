@@ -23,11 +23,26 @@ const (
 
 func (s *summary) total(group int, slot *slot) *total { return (*total)(s.record(group)[slot.word:]) }
 
-func (t *total) add(of form, value uint64) {
-	if t[countWord]++; of == realForm {
-		t.addReal(math.Float64frombits(value))
-		return
+func (s *summary) foldTotal(slot *slot, values *series, from int, groups []int32) {
+	words, each, numbers := s.words, s.wordsEach, values.words()
+	for n, group := range groups {
+		if values.isNull(from + n) {
+			continue
+		}
+		t, value := (*total)(words[int(group)*each+slot.word:]), numbers[from+n]
+		if slot.value != realForm {
+			t.addWhole(slot.value, value)
+		} else if sum := math.Float64frombits(t[sumWord]) + math.Float64frombits(value); finite(sum) {
+			t[countWord], t[sumWord] = t[countWord]+1, math.Float64bits(sum)
+		} else {
+			t[countWord]++
+			t.addReal(math.Float64frombits(value))
+		}
 	}
+}
+
+func (t *total) addWhole(of form, value uint64) {
+	t[countWord]++
 	var carry uint64
 	if t[sumWord], carry = bits.Add64(t[sumWord], value, 0); of == integerForm {
 		carry += uint64(int64(value) >> 63)

@@ -1,9 +1,7 @@
 package window
 
 import (
-	"hash/maphash"
 	"math"
-	"math/bits"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -29,7 +27,7 @@ type summary struct {
 	unsavedValues []distinctValue
 }
 
-// The words with which every record begins. Two for each grouped field follow: whether it has a value, and its bits.
+// The words with which every record begins. Two for each grouped field follow: whether it has a value, and its bits; for a text see textWords.
 const (
 	hashWord = iota
 	rowsWord
@@ -51,7 +49,7 @@ type layout struct {
 
 	// Memory that all summaries of a set use in turn.
 	numbers    []int32
-	probe      []uint64
+	probes     []uint64
 	probeTexts []string
 	spreads    []spread
 }
@@ -121,7 +119,7 @@ func newLayout(plan *revision.WindowProcessor) *layout {
 			s.text = reserve(&l.textsEach, 1)
 		}
 	}
-	l.keyTexts, l.probe, l.probeTexts = l.textsEach, make([]uint64, l.wordsEach), make([]string, l.textsEach)
+	l.keyTexts, l.probeTexts = l.textsEach, make([]string, l.textsEach)
 	for i := range l.slots {
 		s := &l.slots[i]
 		if s.Accumulator = &plan.Accumulators[i]; methodOf(s.Aggregate) != stateless {
@@ -209,7 +207,7 @@ func (s *summary) listsOf(group int) []arrow.Array {
 
 // reset empties the summary. One large window must not make all later ones pay for its room.
 func (s *summary) reset() {
-	if len(s.index) > 16*max(s.groups, 64) {
+	if len(s.index) > 32*max(s.groups, 64) {
 		*s = summary{layout: s.layout}
 		s.numbers, s.spreads = nil, nil
 	}
@@ -243,111 +241,4 @@ func (s *summary) set(group int, from *summary, other int) {
 	copy(s.record(group), from.record(other))
 	copy(s.textsOf(group), from.textsOf(other))
 	copy(s.listsOf(group), from.listsOf(other))
-}
-
-// locate returns the group with the hash and the keys of a record. It adds one if there is none.
-func (s *summary) locate(record []uint64, texts []string) int {
-	if len(s.keys) == 0 {
-		if s.groups == 0 {
-			s.grow()
-		}
-		return 0
-	}
-	if 2*s.groups >= len(s.index) {
-		s.reindex()
-	}
-	hash, keys, mask := record[hashWord], record[keyWords:keyWords+2*len(s.keys)], uint64(len(s.index)-1)
-	at := hash & mask
-	for ; s.index[at] != 0; at = (at + 1) & mask {
-		group := int(s.index[at] - 1)
-		if own := s.record(group); own[hashWord] == hash && slices.Equal(own[keyWords:][:len(keys)], keys) && slices.Equal(s.textsOf(group)[:s.keyTexts], texts[:s.keyTexts]) {
-			return group
-		}
-	}
-	group := s.grow()
-	s.index[at], s.record(group)[hashWord] = int32(group+1), hash
-	copy(s.record(group)[keyWords:], keys)
-	copy(s.textsOf(group), texts[:s.keyTexts])
-	return group
-}
-
-// match is locate for a group of another summary.
-func (s *summary) match(from *summary, other int) int {
-	return s.locate(from.record(other), from.textsOf(other))
-}
-
-func (s *summary) reindex() {
-	s.index = make([]int32, max(8, 2*len(s.index)))
-	mask := uint64(len(s.index) - 1)
-	for group := range s.groups {
-		at := s.record(group)[hashWord] & mask
-		for s.index[at] != 0 {
-			at = (at + 1) & mask
-		}
-		s.index[at] = int32(group + 1)
-	}
-}
-
-// seed differs between processes, so that no sender can choose keys that collide. No order depends on it.
-var seed = maphash.MakeSeed()
-
-// number returns the group of each of some rows, until the next call on any summary of the set.
-func (s *summary) number(p *pane, from, to int) []int32 {
-	s.numbers = slices.Grow(s.numbers[:0], to-from)[:to-from]
-	if len(s.keys) == 0 && to > from {
-		s.locate(nil, nil)
-		clear(s.numbers)
-		return s.numbers
-	}
-	for row := from; row < to; row++ {
-		hash := uint64(0)
-		for _, key := range s.keys {
-			values, present, value, text := &p.values[key.Argument], uint64(0), uint64(0), ""
-			switch hash = stirred(hash); {
-			case values.isNull(row):
-			case key.value == textForm:
-				present, text = 1, values.texts[row]
-				hash ^= maphash.String(seed, text)
-			default:
-				present, value = 1, identity(key.value, values.bits(row))
-				hash ^= maphash.Comparable(seed, value)
-			}
-			if s.probe[key.word], s.probe[key.word+1] = present, value; key.value == textForm {
-				s.probeTexts[key.text] = text
-			}
-		}
-		s.probe[hashWord] = hash
-		s.numbers[row-from] = int32(s.locate(s.probe, s.probeTexts))
-	}
-	return s.numbers
-}
-
-// stirred prepares the hash of some keys for the next one.
-func stirred(hash uint64) uint64 { return bits.RotateLeft64(hash, 5) * golden }
-
-// rehash gives a record the hash that number finds for its keys.
-func (s *summary) rehash(group int) {
-	record, hash := s.record(group), uint64(0)
-	for _, key := range s.keys {
-		switch hash = stirred(hash); {
-		case record[key.word] == 0:
-		case key.value == textForm:
-			hash ^= maphash.String(seed, s.textsOf(group)[key.text])
-		default:
-			hash ^= maphash.Comparable(seed, record[key.word+1])
-		}
-	}
-	record[hashWord] = hash
-}
-
-// identity gives equal values equal bits: both zeros are one value, and so are all NaNs.
-func identity(of form, value uint64) uint64 {
-	switch real := math.Float64frombits(value); {
-	case of != realForm:
-	case real == 0:
-		return 0
-	case math.IsNaN(real):
-		return math.Float64bits(math.NaN())
-	}
-	return value
 }
