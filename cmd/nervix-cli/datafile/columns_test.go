@@ -180,3 +180,20 @@ func TestTypedColumnsGiveWhatTheirJSONGives(t *testing.T) {
 		return bytes.ReplaceAll(stream.Bytes(), []byte("BAD"), []byte("\xa9-\xc3"))
 	})
 }
+
+func TestAKnownNumberIsNoNewsOfVersions(t *testing.T) {
+	random, known := rand.New(rand.NewPCG(3, 4)), 0
+	for range 300 {
+		var v versions
+		for range 30 {
+			whole, minor := pick[uint64](random, 0, 1, 257), pick(random, "", ".0", ".00", ".05", ".050", ".5", ".25", ".125", ".10")
+			value := fmt.Appendf(nil, "%s%d%s", pick(random, "", "-"), whole, minor)
+			knows := v.knows(value, whole, max(0, len(minor)-1))
+			if news := v.note(value, 0, sight{new(Input), 1}); knows {
+				require.False(t, news, string(value))
+				known++
+			}
+		}
+	}
+	require.Positive(t, known)
+}

@@ -13,12 +13,19 @@ type rowOfSums struct {
 	line, row, rows int
 	// labels are those of the last rows. One that comes again is a value like any other, unless it names a subtotal.
 	labels []string
+	// unjudged are the labels behind those. Most only seem to be the last ones, because the file is read in pieces.
+	unjudged []rowLabel
 	// opening is the label of the first row if it names a sum, and no other row has it. openingLine is its line.
 	opening     string
 	openingLine int
 	// blanks counts the rows whose first cell is empty. bareLine is the line of the latest row, if it is one of them
 	// and begins with a number, and else 0. firstBareLine is the same for the first row.
 	blanks, bareLine, firstBareLine int
+}
+
+type rowLabel struct {
+	text      string
+	line, row int
 }
 
 const (
@@ -40,13 +47,14 @@ func (r *rowOfSums) note(table *textTable, cells []cell, line, behind int) {
 		return
 	}
 	r.rows, r.bareLine = r.rows+1, 0
-	at := slices.IndexFunc(cells, func(c cell) bool { return csv.HasText(c.Text) })
-	if at != 0 {
+	at := 0
+	if !csv.HasText(cells[0].Text) {
+		at = slices.IndexFunc(cells, func(c cell) bool { return csv.HasText(c.Text) })
 		r.blanks++
 	}
 	closing := behind <= closingBytes
 	if !closing {
-		r.line, r.labels = 0, r.labels[:0]
+		r.line, r.labels, r.unjudged = 0, r.labels[:0], r.unjudged[:0]
 	}
 	if at < 0 || len(cells[at].Text) > longestLabel {
 		return
@@ -64,18 +72,27 @@ func (r *rowOfSums) note(table *textTable, cells []cell, line, behind int) {
 	if !closing {
 		return
 	}
-	label := string(cells[at].Text)
-	switch found := sumLabel.FindStringSubmatch(label); {
-	case found == nil:
-	case found[1] == "" && slices.Contains(r.labels, label):
-		r.line = 0
-	default:
-		r.line, r.row, r.labels = line, r.rows, append(r.labels[max(0, len(r.labels)-closingBytes):], label)
+	if r.unjudged = append(r.unjudged, rowLabel{string(cells[at].Text), line, r.rows}); len(r.unjudged) == closingBytes {
+		r.judge()
 	}
+}
+
+func (r *rowOfSums) judge() {
+	for _, label := range r.unjudged {
+		switch found := sumLabel.FindStringSubmatch(label.text); {
+		case found == nil:
+		case found[1] == "" && slices.Contains(r.labels, label.text):
+			r.line = 0
+		default:
+			r.line, r.row, r.labels = label.line, label.row, append(r.labels[max(0, len(r.labels)-closingBytes):], label.text)
+		}
+	}
+	r.unjudged = r.unjudged[:0]
 }
 
 // tell comes at the end of the table.
 func (r *rowOfSums) tell(in *Input) {
+	r.judge()
 	if r.rows < 2 || len(in.table.names) < 2 {
 		return
 	}

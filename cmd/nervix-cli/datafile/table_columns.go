@@ -76,7 +76,7 @@ func (t *textRows) fill(cells []cell) {
 		value := s.constant
 		if m := s.member; m != nil {
 			if r := &t.readers[i]; r.plain && r.Set(cells[m.column].Text, !m.guessed && m.mark != ',', &columns[i], row) {
-				if m.versions != nil && columns[i].Kind == datatype.KindF64 {
+				if m.versions != nil && columns[i].Kind == datatype.KindF64 && !m.ownVersions.knows(cells[m.column].Text, r.Whole, r.Places) {
 					t.in.noteVersion(m, cells[m.column].Text)
 				}
 				continue

@@ -33,6 +33,18 @@ const (
 	minorSorts
 )
 
+func sortOf(minor []byte) int {
+	if len(minor) > 0 && minor[0] != '0' {
+		return otherMinor
+	}
+	for _, digit := range minor {
+		if digit != '0' {
+			return smallMinor
+		}
+	}
+	return zeroMinor
+}
+
 // note takes a cell with its decimal mark, and reports whether it adds to what is known.
 func (v *versions) note(value []byte, mark byte, at sight) (news bool) {
 	major, rest := textcodec.LeadingDigits(behind(value, '-'))
@@ -49,16 +61,11 @@ func (v *versions) note(value []byte, mark byte, at sight) (news bool) {
 	if v.byMajor == nil {
 		v.byMajor = new([256][minorSorts]minors)
 	}
-	whole, sort := uint8(0), otherMinor
+	whole := uint8(0)
 	for _, digit := range major {
 		whole = whole*10 + digit - '0'
 	}
-	if len(minor) == 0 || minor[0] == '0' {
-		if sort = smallMinor; len(bytes.TrimLeft(minor, "0")) == 0 {
-			sort = zeroMinor
-		}
-	}
-	seen, length := &v.byMajor[whole][sort], int32(len(minor)+1)
+	seen, length := &v.byMajor[whole][sortOf(minor)], int32(len(minor)+1)
 	if seen.shortest == 0 || length < seen.shortest {
 		seen.shortest, news = length, true
 	}
@@ -69,6 +76,16 @@ func (v *versions) note(value []byte, mark byte, at sight) (news bool) {
 		v.found = seen.padded
 	}
 	return news
+}
+
+// knows tells at little cost that note has no news in a short number with a point as its mark.
+func (v *versions) knows(value []byte, whole uint64, places int) bool {
+	if v.found != nil || v.byMajor == nil {
+		return v.found != nil
+	}
+	minor := value[len(value)-places:]
+	seen, length := &v.byMajor[uint8(whole)][sortOf(minor)], int32(places+1)
+	return seen.shortest != 0 && length >= seen.shortest && (length <= seen.longestPadded || places == 0 || minor[places-1] != '0')
 }
 
 // behind returns a text without a first character, if it has that.

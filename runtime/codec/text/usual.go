@@ -10,7 +10,12 @@ import (
 )
 
 // Usual reads the cells of one field that mean the same in every spelling. The zero value is ready.
-type Usual struct{ instants instant.Reader }
+type Usual struct {
+	instants instant.Reader
+	// Whole and Places are the digits before the point of the last F64, and the number of those behind it.
+	Whole  uint64
+	Places int
+}
 
 // Set writes such a cell, and reports whether it was one. points tells that a point is the decimal mark for certain.
 // The field must have no encoding, and hold no documents.
@@ -27,7 +32,8 @@ func (u *Usual) Set(text []byte, points bool, to *codec.Column, row int) bool {
 		return is && places == 0 && to.SetInteger(row, magnitude, text[0] == '-')
 	case to.Kind == datatype.KindF64:
 		magnitude, places, is := shortNumber(text)
-		value := float64(magnitude) / math.Pow10(places) // both are exact, so it is rounded once
+		value := float64(int64(magnitude)) / math.Pow10(places) // both are exact, so it is rounded once
+		u.Whole, u.Places = uint64(int64(value)), places
 		if text[0] == '-' {
 			value = -value
 		}

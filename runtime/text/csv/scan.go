@@ -38,7 +38,12 @@ type Scanner struct {
 	Most int
 	// unquoted holds the cells of the row whose quotes were doubled.
 	unquoted []byte
+	stops    stops
 }
+
+type stops [mostStops]int32
+
+const mostStops = 256
 
 // ErrQuote is the only failure of Scan. It is shared, and must not be changed.
 var ErrQuote = &failure.MalformedPayload{Format: "CSV", Reason: "a quoted cell does not end with its quote"}
@@ -46,7 +51,16 @@ var ErrQuote = &failure.MalformedPayload{Format: "CSV", Reason: "a quoted cell d
 // Scan appends the cells of the first row of a text, which are valid until the next call, and returns the size of the row.
 // That is 0 if the text has not ended and the row may go on.
 func (s *Scanner) Scan(text []byte, ended bool, to []Cell) ([]Cell, int, error) {
-	if line, size := s.plainLine(text); size > 0 {
+	if count := findStops(text[:min(len(text), longestPlain)], s.Separator, &s.stops); count > 0 {
+		if size := s.plainSize(text, int(s.stops[count-1])); size > 0 {
+			known, from := len(to), int32(0)
+			to = slices.Grow(to, count)[:known+count]
+			for i, stop := range s.stops[:count] {
+				to[known+i], from = Cell{Text: text[from:stop]}, stop+1
+			}
+			return to, size, nil
+		}
+	} else if line, size := s.plainLine(text); size > 0 {
 		for end := bytes.IndexByte(line, s.Separator); end >= 0; end = bytes.IndexByte(line, s.Separator) {
 			to, line = append(to, Cell{Text: line[:end]}), line[end+1:]
 		}
@@ -91,11 +105,8 @@ const longestPlain = 2048
 
 // plainLine returns the first line and its size with its end, if only separators have a meaning in it; else 0.
 func (s *Scanner) plainLine(text []byte) (line []byte, size int) {
-	if s.Padded || s.Most != 0 && s.Most <= longestPlain {
-		return nil, 0
-	}
 	end := bytes.IndexByte(text[:min(len(text), longestPlain)], '\n')
-	if end <= 0 || text[0] == charset.Mark[0] {
+	if end <= 0 || !s.mayBePlain(text) {
 		return nil, 0
 	}
 	if line = text[:end]; line[end-1] == '\r' {
@@ -105,6 +116,22 @@ func (s *Scanner) plainLine(text []byte) (line []byte, size int) {
 		return nil, 0
 	}
 	return line, end + 1
+}
+
+// plainSize is the size that plainLine returns, given the place of the first quote or line end.
+func (s *Scanner) plainSize(text []byte, stop int) int {
+	switch {
+	case !s.mayBePlain(text):
+	case text[stop] == '\n':
+		return stop + 1
+	case text[stop] == '\r' && stop+1 < len(text) && text[stop+1] == '\n':
+		return stop + 2
+	}
+	return 0
+}
+
+func (s *Scanner) mayBePlain(text []byte) bool {
+	return !s.Padded && (s.Most == 0 || s.Most > longestPlain) && text[0] != charset.Mark[0]
 }
 
 // Ends reports whether a byte ends a cell that has no quotes.

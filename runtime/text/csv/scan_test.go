@@ -16,7 +16,10 @@ func TestQuickSearchesFindWhatPlainOnesDo(t *testing.T) {
 		for range random.IntN(10) {
 			text += parts[random.IntN(len(parts))]
 		}
-		quick, bounded, ended := Scanner{Separator: ','}, Scanner{Separator: ',', Most: 99}, random.IntN(2) == 0
+		if random.IntN(2) == 0 { // the search by blocks needs room behind a line, and has it for some cells only
+			text = strings.Repeat([]string{",", "cell,"}[random.IntN(2)], random.IntN(300)) + text + strings.Repeat("x", random.IntN(40))
+		}
+		quick, bounded, ended := Scanner{Separator: ','}, Scanner{Separator: ',', Most: 999}, random.IntN(2) == 0
 		want, size, err := bounded.Scan([]byte(text), ended, nil)
 		got, gotSize, gotErr := quick.Scan([]byte(text), ended, nil)
 		require.Equal(t, []any{want, size, err}, []any{got, gotSize, gotErr}, text)
