@@ -51,6 +51,12 @@ type FloatReader interface {
 	TakeLong() bool
 }
 
+// Sparing is a decoder that can save the room of values that nobody reads.
+type Sparing interface {
+	// LeaveOut tells of each field whether that is so. Such values are still checked, but their column may hold others.
+	LeaveOut(unread []bool)
+}
+
 // Encoder turns columns into records of one format. It belongs to one goroutine.
 type Encoder interface {
 	// Encode writes rows of columns in schema order: all rows, or the selected ones in their order

@@ -34,6 +34,13 @@ func NewTarget(of *revision.Codec, schema *revision.Schema) (*Target, error) {
 	return &Target{schema: schema, shape: columnar.ArrowSchema(schema), fields: fields, decoder: decoder}, err
 }
 
+// LeaveOut implements codec.Sparing for the pieces that are decoded ahead. The target may be nil.
+func (t *Target) LeaveOut(unread []bool) {
+	if t != nil {
+		t.decoder.LeaveOut(unread)
+	}
+}
+
 // flat reports whether each field has the value of one column.
 func (t *Target) flat() bool {
 	return !slices.ContainsFunc(t.fields, func(f codec.Field) bool { return f.Nested || f.Others })

@@ -24,7 +24,7 @@ func (e *Entry) Feed(cut datafile.Cutter, refused func(error)) offline.Feed {
 	if source, is := e.Plan.Source.(*revision.KafkaSource); is {
 		topic = source.Topic
 	}
-	return offline.Feed{Ingestor: e.Ingestor, Time: e.Time, Refused: refused, Next: func() (connector.Payloads, bool, error) {
+	return offline.Feed{Ingestor: e.Ingestor, Time: e.Time, Refused: refused, LeaveOut: e.target.LeaveOut, Next: func() (connector.Payloads, bool, error) {
 		piece, err := cut()
 		for _, refusal := range piece.Refused {
 			refused(refusal)
@@ -98,9 +98,8 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 		if err != nil {
 			return nil, false, err
 		}
-		var target *datafile.Target
 		if !p.needsRecords(e) {
-			target, err = datafile.NewTarget(e.Codec, e.Schema)
+			e.target, err = datafile.NewTarget(e.Codec, e.Schema)
 		}
 		if err != nil {
 			return nil, false, err
@@ -109,7 +108,7 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 		if p.guesses && e.added() {
 			reshaping.Converted = in.OtherTimes(fields, sample)
 		}
-		cut, err := reshaping.Cut(in, fields, target, p.threads)
+		cut, err := reshaping.Cut(in, fields, e.target, p.threads)
 		return cut, in.Format != datafile.JSON, err
 	}
 	document, _ := e.Codec.Wire.(*revision.DocumentWire)

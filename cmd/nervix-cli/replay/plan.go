@@ -42,6 +42,8 @@ type Entry struct {
 	Schema   *revision.Schema
 	// Time is the column that tells when a record arrives; nil without one.
 	Time *uint32
+	// target is that of Plan.Cut; nil without one.
+	target *datafile.Target
 }
 
 // added reports whether it feeds a relay, so that nobody has declared its codec.

@@ -28,6 +28,8 @@ type Decoder struct {
 	columns *codec.Columns
 	// vectors tells that scanUsual goes first.
 	vectors bool
+	// unread tells of each field that it may stay empty; it is nil without any.
+	unread []bool
 
 	// start stands for the brace that opens a record, members for the fields, and unknown for the last key that is not kept.
 	start, unknown member
@@ -121,6 +123,7 @@ func DecoderOf(from *revision.Codec, fields []codec.Field, strict bool, columns 
 func (d *Decoder) Another() codec.Decoder {
 	made := &Decoder{fields: d.fields, index: d.index, strict: d.strict, columns: d.columns.Another(), vectors: d.vectors, paths: d.paths, places: d.places}
 	made.begin()
+	made.LeaveOut(d.unread)
 	if d.cells != nil {
 		made.ReadCells(d.cells)
 	}

@@ -19,6 +19,7 @@ const (
 	usualInteger       // of an I64
 	usualDouble        // of an F64
 	usualInstant       // in the minute and zone of the one before
+	usualUnread        // a text that nobody reads, and that is left empty
 	usualPassed        // such a text or number that no field takes
 	usualKept          // the same, kept as it is spelt
 )
@@ -43,6 +44,16 @@ func (d *Decoder) usualOf(m *member) usual {
 		return usualInstant
 	}
 	return usualNone
+}
+
+// LeaveOut implements codec.Sparing.
+func (d *Decoder) LeaveOut(unread []bool) {
+	d.unread = unread
+	for i := range unread {
+		if m := &d.members[i]; unread[i] && m.usual == usualText {
+			m.usual = usualUnread
+		}
+	}
 }
 
 // minute is what the instants of a member mostly share. The zero value matches no text.

@@ -128,6 +128,8 @@ member:
 	JEQ     text
 	CMPL    BX, $const_usualInstant
 	JEQ     instant
+	CMPL    BX, $const_usualUnread
+	JEQ     unread
 	MOVQ    SI, value-8(SP)
 	CMPB    (SI), $0x22
 	JEQ     passText
@@ -230,6 +232,20 @@ copied:
 	MOVQ row+24(FP), CX
 	MOVL BX, 4(DX)(CX*4)
 	JMP  written
+
+unread:
+	QUOTE
+	SUBQ $32, SI
+
+unreadBlock:
+	ADDQ $32, SI
+	PLAIN
+	JCS  unreadBlock
+	ADDQ CX, SI
+	QUOTE
+	ENDED
+	MOVQ buffers_Text+8(DI), BX
+	JMP  copied
 
 passText:
 	CMPL BX, $const_usualPassed

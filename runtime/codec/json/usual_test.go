@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/datatype"
@@ -77,6 +78,31 @@ func TestVectorsAgreeOnEveryChangedByte(t *testing.T) {
 			// The rest of the record lies behind the end of this body, where nothing may find it.
 			body = []byte(record + "\n" + record)[:len(record)+1+at]
 			require.Equal(t, decoded(plain, body, at), decoded(vectors, body, at), record[:at])
+		}
+	}
+}
+
+func TestAnUnreadTextIsStillChecked(t *testing.T) {
+	sparing, plain := twins(t)
+	sparing.LeaveOut([]bool{true, true, true, true, true})
+	read := func(d *Decoder, body []byte) (outcome []string, bytes int) {
+		d = d.Another().(*Decoder)
+		d.AppendLines(body, func(record int, err error) { outcome = append(outcome, fmt.Sprint(record, err)) })
+		columns, _ := d.Finish()
+		texts := columns[1].(*array.String)
+		require.NoError(t, texts.ValidateFull())
+		return append(outcome, fmt.Sprint(columns[0], texts.NullBitmapBytes(), columns[2:])), len(texts.ValueBytes())
+	}
+	for _, record := range usualRecords[:3] {
+		for at := range record {
+			var body []byte
+			for _, c := range []byte("0 \"\\,}\n\x1f\x80") {
+				body = fmt.Appendf(body, "%s\n%s%s%s\n", record, record[:at], []byte{c}, record[at+1:])
+			}
+			want, all := read(plain, body)
+			got, kept := read(sparing, body)
+			require.Equal(t, want, got, record[:at])
+			require.True(t, record != usualRecords[0] || kept < all/2)
 		}
 	}
 }

@@ -32,6 +32,8 @@ type Feed struct {
 	Refused func(error)
 	// Decoded is told the number of rows of each part; it may be nil.
 	Decoded func(rows int)
+	// LeaveOut is that of codec.Sparing, for a feed that decodes by itself; it may be nil.
+	LeaveOut func(unread []bool)
 }
 
 // lineBits are those of an origin that hold its line. The others number its feed.
@@ -107,6 +109,7 @@ func (r *Replay) Play(ctx context.Context, feeds []Feed) error {
 	}
 	r.planJoins(cursors)
 	r.planTurns(cursors)
+	r.leaveOut(cursors)
 	if !r.begun {
 		r.begin(ctx, r.start(ctx, cursors))
 	}

@@ -115,7 +115,7 @@ func (n *ingestor) announce(a *arrivals, records int) {
 	if a.Piece != nil {
 		a.Piece.Records = records
 	}
-	if n.acknowledges() {
+	if n.acknowledges() && !a.replayed {
 		a.root = ack.NewRoot(records, n.host.Env().Tracker)
 		n.window.Add(a.root, a.size)
 		n.follow(a.root, &a.Payloads)

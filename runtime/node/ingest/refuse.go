@@ -50,6 +50,8 @@ type arrivals struct {
 	made []int
 	// root covers all records; it is nil before the first part, and without acknowledgement.
 	root *ack.Root
+	// replayed records get their root when they are fed.
+	replayed bool
 	// work is that of jaq programs, and stopped tells that it has ended.
 	work    budget.Work
 	stopped bool

@@ -11,6 +11,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/budget"
+	"nervix/runtime/codec"
 	"nervix/runtime/columnar"
 	"nervix/runtime/columnar/header"
 	"nervix/runtime/connector"
@@ -33,6 +34,13 @@ type Records struct {
 	before []int
 }
 
+// LeaveOut tells of the columns of the codec that no result depends on, before anything is decoded.
+func (n *Ingestor) LeaveOut(unread []bool) {
+	if decoder, is := n.work.first.(codec.Sparing); is {
+		decoder.LeaveOut(unread)
+	}
+}
+
 // Decode begins to decode payloads. Their memory is free when Next has returned nil. A Record is taken as their rows;
 // it must not be given where refused records are sent on. The origin of a row is its line plus base.
 func (n *Ingestor) Decode(ctx context.Context, payloads connector.Payloads, base int64) *Decoding {
@@ -44,7 +52,7 @@ func (n *Ingestor) Decode(ctx context.Context, payloads connector.Payloads, base
 		payloads.Lines, payloads.Records = nil, nil
 	}
 	d := &Decoding{of: n.work, left: n.work.arrivals(payloads), base: base}
-	d.left.work = budget.Work{Done: ctx.Done()}
+	d.left.work, d.left.replayed = budget.Work{Done: ctx.Done()}, true
 	return d
 }
 
