@@ -80,7 +80,7 @@ plan: ## Print the targets that .ci/run would run for this change, or with TIER=
 
 quick: ## Run the checks and tests that the uncommitted change can affect
 	@git diff --quiet HEAD -- spec gen || $(MAKE) generate
-	@packages=$$($(SUITE) affected ./... $(addprefix ./tools/bench/,. crossing engine peers) ./tools/pack ./tools/gate/vulnerability/gate) && \
+	@packages=$$($(SUITE) affected ./... $(addprefix ./tools/bench/,. crossing peers) ./tools/pack ./tools/gate/vulnerability/gate) && \
 	  if [ -z "$$packages" ]; then echo "nothing has changed"; else \
 	  ./tools/gate/check/run text tidy $$(git diff --quiet HEAD -- go.mod || echo vulnerabilities) code $$packages && \
 	  $(MAKE) test PACKAGES="$$(echo $$packages)"; fi
@@ -297,7 +297,7 @@ SCALE ?= 1
 BASE ?=
 BENCHFLAGS ?=
 bench: build ## Compare CPU time with peers, or with the commit BASE; SCALE=20 runs a twentieth, BENCHFLAGS='-only w1 -runs 1' a part
-	cd tools/bench && go build -o ../../$(BIN)/ ./peers ./engine ./broker $(if $(BASE),,./benthos ./crossing)
+	cd tools/bench && go build -o ../../$(BIN)/ ./peers ./broker $(if $(BASE),,./benthos ./crossing)
 	$(if $(BASE),,test -d $(BIN)/tools || ! command -v micromamba >/dev/null || micromamba create -q -y -p $(abspath $(BIN))/tools -c conda-forge duckdb-cli miller jq)
 	$(if $(BASE),,! command -v micromamba >/dev/null || $(MAKE) $(BIN)/rabbitmq)
 	$(if $(BASE),,test -d $(BIN)/onnxruntime || ! command -v micromamba >/dev/null || micromamba create -q -y -p $(abspath $(BIN))/onnxruntime -c conda-forge python=3.12 'onnxruntime=*=*cpu*')

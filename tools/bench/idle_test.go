@@ -59,16 +59,17 @@ type noReports struct{}
 func (noReports) Report(report.Event) {}
 
 // startHost runs a graph without control plane or listeners.
-func startHost(t testing.TB, graph string) (*execution.Host, *pipe) {
+func startHost(t testing.TB, graph string, sink connector.Sink) (*execution.Host, *pipe) {
 	t.Helper()
 	families, err := metric.New(prometheus.NewRegistry())
 	require.NoError(t, err)
 	source := &pipe{ready: make(chan struct{})}
 	host := execution.NewHost(execution.Config{
 		Node: "n1", Endpoints: noEndpoints{}, Reporter: noReports{}, Metrics: families, DrainTimeout: patience,
-		Connectors: connector.Registry{"ENDPOINT": {OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) {
-			return source, nil
-		}}},
+		Connectors: connector.Registry{
+			"ENDPOINT": {OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) { return source, nil }},
+			"NATS":     {OpenSink: func(context.Context, connector.SinkConfig) (connector.Sink, error) { return sink, nil }},
+		},
 	})
 	t.Cleanup(func() { host.Close(context.Background()) })
 	r := planned(t, graph)
@@ -84,7 +85,7 @@ const idleInterval = 2 * time.Millisecond
 // BenchmarkIdleHop measures what a junction with FLUSH IMMEDIATE adds to the latency of a single
 // record in an idle graph; 100 µs of it are the flush interval.
 func BenchmarkIdleHop(b *testing.B) {
-	host, source := startHost(b, hop)
+	host, source := startHost(b, hop, nil)
 	seen := map[string]arrivals{"received": make(arrivals, 1), "passed": make(arrivals, 1)}
 	for relay, to := range seen {
 		_, err := host.Subscribe(subscriptions.Request{Domain: "shop", Relay: relay}, to)

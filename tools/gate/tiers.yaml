@@ -93,7 +93,7 @@
   when: [tools/bench]
   lane: computing
   tests:
-    - packages: [./tools/bench, ./tools/bench/crossing, ./tools/bench/engine, ./tools/bench/peers]
+    - packages: [./tools/bench, ./tools/bench/crossing, ./tools/bench/peers]
 - target: limits
   tier: full
   when: [tools/test/limits, tools/test/soak, tools/test/unauthenticated]

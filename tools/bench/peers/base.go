@@ -34,10 +34,8 @@ func (b *bench) against(commit string, chosen *regexp.Regexp) error {
 	if err != nil {
 		return err
 	}
-	for _, program := range programs {
-		coolDown(filepath.Join(b.bin, program))
-		coolDown(filepath.Join(tree.Programs, program))
-	}
+	coolDown(filepath.Join(b.bin, "nervix-server"))
+	coolDown(filepath.Join(tree.Programs, "nervix-server"))
 	help, err := exec.Command(filepath.Join(tree.Programs, "nervix-server"), "--help").Output()
 	if err != nil {
 		return err
@@ -66,10 +64,7 @@ func (b *bench) buildBase(ctx context.Context, commit string) (*release.Tree, er
 		return nil, err
 	}
 	fmt.Fprintf(os.Stderr, "building %.7s\n", tree.Commit)
-	if err := tree.Build(ctx, ".", "./cmd/..."); err != nil {
-		return nil, err
-	}
-	return tree, tree.Build(ctx, "tools/bench", "./engine")
+	return tree, tree.Build(ctx, ".", "./cmd/...")
 }
 
 // compare runs the pairs of a row. Only their scatter decides on a repetition, never their median,

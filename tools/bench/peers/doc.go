@@ -29,6 +29,10 @@
 //   - Everything listens on loopback. What was started is ended by its process id, also when the
 //     benchmark ends early.
 //
+// # An idle server
+//
+// The row idle (idle.go) starts a server with a new store, and reads its resident memory 10 s after it listens.
+//
 // # Between files
 //
 // The rows f1 and f2 (files.go) compare nervix-cli run with DuckDB, Miller and jq on one file of a million records.
@@ -93,8 +97,7 @@
 // tried for the rows from files and HTTP. Every figure of a peer is from the same run.
 //
 // Nervix runs as nervix-server, set up with nervix-cli, and writes a folder of files where a peer appends to one.
-// Only from HTTP to a file does it run in the program engine, whose graph, host and HTTP intake are the server's: that row
-// appends to one file, which no sink of the server does.
+// The graphs leave modes and windows of acknowledgements to the defaults, but for MQTT and the rows of programs. A NATS sink has no default.
 //
 // # The other systems
 //

@@ -58,7 +58,7 @@ func TestTable(t *testing.T) {
 	for _, cpu := range []float64{3, 1, 2} {
 		b.results = append(b.results,
 			result{row: &rows[0], product: "nervix", cpu: cpu, rss: 10}, result{row: &rows[0], product: "benthos", cpu: 10 * cpu, rss: 20},
-			result{row: &rows[2], product: "nervix", cpu: cpu})
+			result{row: &rows[1], product: "nervix", cpu: cpu})
 	}
 	table := b.table()
 	require.Contains(t, table, "| **2.00** | 20.00 | **10.0** | 10 | 10 | 20 |")

@@ -38,8 +38,7 @@ func postgresPrograms() string {
 
 // startPostgres runs a new server with the default settings, but for logical decoding. Its files are removed when it has ended.
 func (b *bench) startPostgres(logical bool) *child {
-	data, err := os.MkdirTemp(memoryFolder(), "nervix-bench-postgres-")
-	check(err)
+	data := temporary(memoryFolder(), "nervix-bench-postgres-")
 	attributes := &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if os.Geteuid() == 0 {
 		attributes.Credential = &syscall.Credential{Uid: nobody, Gid: nobody}

@@ -28,9 +28,6 @@ type child struct {
 	beside  *child // is stopped behind it, and its time counts too
 }
 
-// programs are those of Nervix that are measured.
-var programs = []string{"engine", "nervix-server"}
-
 // coolDown lets the system forget a program's pages. How many of them a process maps depends on how they
 // came into memory: of one that has just been linked it may be 15 MB more than of the same one later.
 func coolDown(program string) {
@@ -65,6 +62,7 @@ func (b *bench) launch(name string, command *exec.Cmd, after func()) *child {
 		after()
 		close(c.exited)
 	}()
+	onFailure(c.stop)
 	return c
 }
 
@@ -132,10 +130,13 @@ func spent(text []byte) time.Duration {
 const tick = time.Second / 100
 
 // peak is the largest resident size so far in bytes; 0 once the process has ended.
-func (c *child) peak() int64 {
+func (c *child) peak() int64 { return c.memory("VmHWM") }
+
+// memory is a size of /proc/PID/status in bytes.
+func (c *child) memory(name string) int64 {
 	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", c.command.Process.Pid))
 	for line := range strings.Lines(string(text)) {
-		if value, found := strings.CutPrefix(line, "VmHWM:"); found {
+		if value, found := strings.CutPrefix(line, name+":"); found {
 			kilobytes, err := strconv.ParseInt(strings.Fields(value)[0], 10, 64)
 			check(err)
 			return kilobytes << 10

@@ -33,25 +33,9 @@ func (b *bench) config(folder, name string) string {
 	return filepath.Join(b.dir, "setup", folder, name)
 }
 
-// nervix runs a whole server for rows whose ways in and out are the server's own, and the program
-// engine from HTTP to a file, and for all but Arrow and files when profiles are wanted. Its programs are in the folder bin.
+// nervix is the server of the folder bin.
 func (b *bench) nervix(r *row, name, bin string) *product {
-	if r.out == byArrow || r.in == byFile || r.out != byFile && b.profiles == "" {
-		return &product{name, func(s *setting) *child { return b.server(r, s, bin) }}
-	}
-	return &product{name, func(s *setting) *child {
-		arguments := []string{"-graph", b.config("graphs", r.graph)}
-		if r.in != byHTTP {
-			arguments = append(arguments, "-listen", "")
-		}
-		if r.out != byFile {
-			arguments = append(arguments, "-sink", "")
-		}
-		if b.profiles != "" {
-			arguments = append(arguments, "-profile", filepath.Join(b.profiles, r.name+".prof"))
-		}
-		return b.start("nervix", s.environment, filepath.Join(bin, "engine"), arguments...)
-	}}
+	return &product{name, func(s *setting) *child { return b.server(r, s, bin) }}
 }
 
 const sessionAddress = "127.0.0.1:14391"

@@ -39,16 +39,12 @@ var rows = []row{
 		records: 5_000_000, expect: kept, graph: "files.nspl", peer: "w1a.yaml", target: 10,
 	},
 	{
-		name: "w1b-lines", work: "the same, 100 lines a POST", in: byHTTP, out: byFile, perPost: 100,
-		records: 3_000_000, expect: kept, graph: "filter.nspl", peer: "w1b-lines.yaml", target: 12,
-	},
-	{
 		name: "w1c", work: "the same, core NATS", in: byNATS, out: byNATS,
-		records: 1_000_000, expect: kept, graph: "nats.nspl", peer: "nats.yaml", target: 6,
+		records: 1_000_000, expect: kept, graph: "nats.nspl", peer: "nats.yaml", target: 10,
 	},
 	{
 		name: "w1d", work: "the same, 4 partitions, at least once", in: byKafka, out: byKafka,
-		records: 2_000_000, expect: kept, graph: "kafka.nspl", peer: "kafka.yaml", target: 8,
+		records: 2_000_000, expect: kept, graph: "kafka.nspl", peer: "kafka.yaml", target: 10,
 	},
 	{
 		name: "kafka-once", work: "the same with EXACTLY ONCE", in: byKafka, out: byKafka, once: true,
@@ -75,7 +71,7 @@ var rows = []row{
 		records: 10_000_000, expect: unique, each: countLine, graph: "dedup.nspl", peer: "w3.yaml", target: 8,
 	},
 	{
-		name: "http-out", work: "as w1b-lines, answered when the results are posted, 50 a request", in: byHTTP, out: byHTTP, perPost: 100,
+		name: "http-out", work: "as w1a, 100 lines a POST, answered when the results are posted, 50 a request", in: byHTTP, out: byHTTP, perPost: 100,
 		records: 2_000_000, expect: kept, graph: "http-out.nspl", peer: "http-out.yaml", target: 3,
 	},
 	{
@@ -83,8 +79,8 @@ var rows = []row{
 		records: 200_000, expect: kept, graph: "http-single.nspl", peer: "http-single.yaml", target: 3,
 	},
 	{
-		name: "postgres", work: "as w1b-lines, answered when the rows are committed", in: byHTTP, out: byPostgres, perPost: 100,
-		records: 2_000_000, expect: kept, graph: "postgres.nspl", peer: "postgres.yaml", target: 3,
+		name: "postgres", work: "as w1a, 100 lines a POST, answered when the rows are committed", in: byHTTP, out: byPostgres, perPost: 100,
+		records: 2_000_000, expect: kept, graph: "postgres.nspl", peer: "postgres.yaml", target: 6,
 	},
 	{
 		name: "lookup", work: "as http-out, each result read from PostgreSQL by its id", in: byHTTP, out: byHTTP, perPost: 100, asks: true,
