@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"runtime/debug"
 	"strings"
 	"sync"
 	"syscall"
@@ -26,20 +25,9 @@ import (
 // version is set by the release build.
 var version = "dev"
 
-// collectorPercent is the heap growth between two garbage collections unless GOGC says otherwise.
-// Batches die young and the live heap is small, so that the usual 100 collects too often; beyond 150
-// the memory grows faster than the processor time falls.
-const collectorPercent = 150
-
-// mappedProgram is resident beside what the garbage collector knows.
-const mappedProgram = 96 << 20
-
-// collectorLimit is what the garbage collector aims at. It is never below the memory at which intakes pause by default.
-func collectorLimit(limit int64) int64 { return max(limit/10*8, min(limit/10*9, limit-mappedProgram)) }
-
 func main() {
 	if _, set := os.LookupEnv("GOGC"); !set {
-		debug.SetGCPercent(collectorPercent)
+		paceCollector(0)
 	}
 	command := newCommand(os.Stdout, os.Stderr)
 	if err := command.Execute(); err != nil {
@@ -147,7 +135,10 @@ func serve(settings *setting.Server, out, log io.Writer) error {
 	if _, set := os.LookupEnv("GOMEMLIMIT"); !set {
 		node.Memory().LimitCollector(collectorLimit(node.Memory().Limit()))
 	}
-	return node.Run(ctx, func(at server.Addresses) { greet(out, settings, at) })
+	return node.Run(ctx, func(at server.Addresses) {
+		releaseProgram()
+		greet(out, settings, at)
+	})
 }
 
 // greet prints what to do next.

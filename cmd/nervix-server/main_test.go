@@ -64,3 +64,9 @@ func TestDrainThatNobodySetFitsTheDeadline(t *testing.T) {
 		require.Equal(t, drain, s.DrainTimeout)
 	}
 }
+
+func TestASmallHeapGrowsByAFixedSize(t *testing.T) {
+	for live, want := range map[uint64]int{0: 800, 8 << 20: 400, 9 << 20: 350, 20 << 20: 150, 1 << 30: 150} {
+		require.Equal(t, want, growthPercent(live), live)
+	}
+}
