@@ -50,6 +50,17 @@ func (h *Holdback[M]) Add(message M, size int) {
 	h.bytes.Add(int64(size))
 }
 
+// Extend is Add for the messages that a function appends to the queue. It spares their copies.
+func (h *Holdback[M]) Extend(extend func(queue []M) []M, size func(*M) int) {
+	h.queue = extend(h.queue)
+	total := 0
+	for i := len(h.sizes); i < len(h.queue); i++ {
+		h.sizes = append(h.sizes, size(&h.queue[i]))
+		total += h.sizes[i]
+	}
+	h.bytes.Add(int64(total))
+}
+
 // Rest returns the queued messages. A source that ends keeps them in its Backlog.
 func (h *Holdback[M]) Rest() []M { return h.queue }
 

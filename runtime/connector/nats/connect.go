@@ -124,6 +124,7 @@ type connection struct {
 type line struct {
 	ctx     context.Context
 	unwatch func() bool // of the last socket
+	take    taker       // nil where the client library reads the messages
 }
 
 // Dial implements nats.CustomDialer.
@@ -136,16 +137,19 @@ func (l *line) Dial(network, address string) (net.Conn, error) {
 		l.unwatch()
 	}
 	l.unwatch = context.AfterFunc(l.ctx, func() { _ = socket.Close() })
+	if l.take != nil {
+		return newFrames(socket, l.take), nil
+	}
 	return socket, nil
 }
 
-// dial connects once, with further options. The context ends the attempt, not the connection.
-func (d *dialer) dial(ctx context.Context, options ...nats.Option) (*connection, error) {
+// dial connects once, with further options. take may be nil. The context ends the attempt, not the connection.
+func (d *dialer) dial(ctx context.Context, take taker, options ...nats.Option) (*connection, error) {
 	life, cut := context.WithCancel(context.WithoutCancel(ctx))
 	defer context.AfterFunc(ctx, cut)()
 	closed := make(chan struct{})
 	own := []nats.Option{
-		nats.ClosedHandler(func(*nats.Conn) { close(closed) }), nats.SetCustomDialer(&line{ctx: life}), nats.SkipHostLookup(),
+		nats.ClosedHandler(func(*nats.Conn) { close(closed) }), nats.SetCustomDialer(&line{ctx: life, take: take}), nats.SkipHostLookup(),
 	}
 	conn, err := nats.Connect(d.address, slices.Concat(own, d.options, options)...)
 	if err != nil {

@@ -1,6 +1,7 @@
 // Package nats is the NATS connector.
 //
 // A source subscribes to one subject in a queue group, with a connection for each instance; package pushed runs it.
+// Without TLS it takes the messages off the socket itself (frames.go).
 // Core NATS has no flow control: what overruns the bounded buffers is lost and reported.
 //
 // A JetStream source pulls from a durable consumer, which it makes if it is missing. It tells the

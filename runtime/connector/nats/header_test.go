@@ -16,5 +16,5 @@ func TestHeaders(t *testing.T) {
 		first.Header.Add("Route", value)
 	}
 	first.Header.Add("route", "lower")
-	require.Equal(t, []connector.Header{{Name: "Route", Value: "b"}, {Name: "Route", Value: "a"}, {Name: "route", Value: "lower"}}, headers(first))
+	require.Equal(t, []connector.Header{{Name: "Route", Value: "b"}, {Name: "Route", Value: "a"}, {Name: "route", Value: "lower"}}, headers(first.Header))
 }

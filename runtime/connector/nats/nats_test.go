@@ -262,7 +262,7 @@ func TestAStreamThatConfirmsWhatItDoesNotKeepIsTold(t *testing.T) {
 func TestASilentServerIsLeftWithinFifteenSeconds(t *testing.T) {
 	d, err := newDialer(client(broker(t, -1, t.TempDir()).ClientURL()), "d.i", reconnect, nil)
 	require.NoError(t, err)
-	conn, err := d.dial(t.Context())
+	conn, err := d.dial(t.Context(), nil)
 	require.NoError(t, err)
 	defer conn.close(t.Context())
 	require.Equal(t, 15*time.Second, conn.Opts.PingInterval*time.Duration(conn.Opts.MaxPingsOut+1))

@@ -171,7 +171,7 @@ func (p *puller) take(ctx context.Context, message *nats.Msg) error {
 	}
 	taken := pushed.Message{Payload: message.Data, Topic: []byte(message.Subject), Log: p.log, Offset: offset, Written: identity.stored}
 	if p.config.Headers {
-		taken.Headers = headers(message)
+		taken.Headers = headers(message.Header)
 	}
 	identity.reply = message.Reply
 	p.inbox.Put(ctx, p.stream.Lend(p.loans, identity, taken))

@@ -19,8 +19,12 @@ import (
 	"nervix/runtime/connector"
 )
 
-// flushTimeout bounds a flush where the delivery declares no timeout.
-const flushTimeout = 10 * time.Second
+const (
+	// flushTimeout bounds a flush where the delivery declares no timeout.
+	flushTimeout = 10 * time.Second
+	// writeBytes lets a usual batch leave with one system call.
+	writeBytes = 256 << 10
+)
 
 type sink struct {
 	dialer   *dialer
@@ -53,7 +57,7 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 		return nil, err
 	}
 	// A message is reported as unconfirmed instead of being held back while nobody is connected.
-	dialer.options = append(dialer.options, nats.ReconnectBufSize(-1))
+	dialer.options = append(dialer.options, nats.ReconnectBufSize(-1), nats.WriteBufferSize(writeBytes))
 	window := connector.NewWindow(config.Delivery, flushTimeout)
 	return &sink{
 		dialer: dialer, subject: plan.Subject, emitter: config.Emitter, delivery: config.Delivery,
@@ -120,7 +124,7 @@ func (s *sink) connect(ctx context.Context) error {
 		return nats.ErrDisconnected
 	}
 	s.denials = &denials{changed: make(chan struct{}, 1), subjects: map[string]error{}}
-	conn, err := s.dialer.dial(ctx, nats.ErrorHandler(s.denials.note))
+	conn, err := s.dialer.dial(ctx, nil, nats.ErrorHandler(s.denials.note))
 	if err != nil {
 		return err
 	}
@@ -139,10 +143,11 @@ func (s *sink) unavailable(err error) error {
 
 // publishCore writes all messages and flushes once: the flush is what success means.
 func (s *sink) publishCore(ctx context.Context, messages []connector.Message, outcomes []error) {
-	for i, message := range messages {
-		out, err := s.message(message)
+	var out nats.Msg
+	for i := range messages {
+		err := s.message(&out, &messages[i])
 		if err == nil {
-			err = classify(s.conn.PublishMsg(out))
+			err = classify(s.conn.PublishMsg(&out))
 		}
 		outcomes[i] = err
 		if err != nil && !connector.IsRecordError(err) {
@@ -175,7 +180,8 @@ func (s *sink) forbidden() error {
 func (s *sink) publishConfirmed(ctx context.Context, messages []connector.Message, outcomes []error, asked *streams) {
 	futures := make([]jetstream.PubAckFuture, len(messages))
 	send := func(record int) error {
-		out, err := s.message(messages[record])
+		out := new(nats.Msg)
+		err := s.message(out, &messages[record])
 		if err != nil {
 			return err
 		}
@@ -262,24 +268,24 @@ func classify(err error) error {
 	return err
 }
 
-// message builds the message; the client library copies the payload when it is sent.
-func (s *sink) message(from connector.Message) (*nats.Msg, error) {
-	message := &nats.Msg{Subject: from.Topic(s.subject), Data: from.Payload}
+// message fills a message; the client library copies the payload when it is sent.
+func (s *sink) message(message *nats.Msg, from *connector.Message) error {
+	message.Subject, message.Data, message.Header = from.Topic(s.subject), from.Payload, nil
 	if message.Subject != s.subject {
 		if reason := computedFault(message.Subject); reason != "" {
-			return nil, &connector.RecordError{Cause: connector.InvalidTopic(subjectKind, message.Subject, reason)}
+			return &connector.RecordError{Cause: connector.InvalidTopic(subjectKind, message.Subject, reason)}
 		}
 	}
 	for _, header := range from.Headers {
 		if reason := headerFault(header); reason != "" {
-			return nil, &connector.RecordError{Cause: &failure.InvalidHeader{Reason: reason}}
+			return &connector.RecordError{Cause: &failure.InvalidHeader{Reason: reason}}
 		}
 		if message.Header == nil {
 			message.Header = nats.Header{}
 		}
 		message.Header[header.Name] = append(message.Header[header.Name], header.Value)
 	}
-	return message, nil
+	return nil
 }
 
 func headerFault(header connector.Header) string {

@@ -71,7 +71,14 @@ type member struct {
 // servers of the cluster.
 func (s *subscriber) receive(ctx context.Context, _ int, inbox *pushed.Inbox, subscribed func()) (err error) {
 	m := &member{inbox: inbox, subscribed: subscribed, events: make(chan func() error), over: make(chan struct{}), delay: s.delay(1)}
-	m.connection, err = s.dial(ctx, m.handlers(s.dialer)...)
+	take := func(subject []byte, header nats.Header, payload []byte) {
+		taken := pushed.Message{Payload: payload, Topic: subject}
+		if s.headers || len(header) > 0 { // a successor may read them
+			taken.Headers = headers(header)
+		}
+		inbox.Put(ctx, taken)
+	}
+	m.connection, err = s.dial(ctx, take, m.handlers(s.dialer)...)
 	if err != nil {
 		close(m.over)
 		return err
@@ -82,11 +89,7 @@ func (s *subscriber) receive(ctx context.Context, _ int, inbox *pushed.Inbox, su
 	var subject []byte
 	m.subscription, err = m.QueueSubscribe(s.subject, s.group, func(message *nats.Msg) {
 		subject = append(subject[:0], message.Subject...)
-		taken := pushed.Message{Payload: message.Data, Topic: subject}
-		if s.headers || len(message.Header) > 0 { // a successor may read them
-			taken.Headers = headers(message)
-		}
-		inbox.Put(ctx, taken)
+		take(subject, message.Header, message.Data)
 	})
 	if err == nil {
 		err = m.confirm()
@@ -183,10 +186,10 @@ func (m *member) leave() {
 }
 
 // headers returns the headers of a message; the values of one name are in order.
-func headers(message *nats.Msg) []connector.Header {
-	list := make([]connector.Header, 0, len(message.Header))
-	for _, name := range slices.Sorted(maps.Keys(message.Header)) {
-		for _, value := range message.Header[name] {
+func headers(fields nats.Header) []connector.Header {
+	list := make([]connector.Header, 0, len(fields))
+	for _, name := range slices.Sorted(maps.Keys(fields)) {
+		for _, value := range fields[name] {
 			list = header.Text(list, name, value)
 		}
 	}

@@ -64,7 +64,7 @@ func OpenStream(_ context.Context, config connector.SourceConfig) (connector.Sou
 // receive implements pushed.Subscription.
 func (d *durable) receive(ctx context.Context, instance int, inbox *pushed.Inbox, subscribed func()) error {
 	denied := make(chan error, 1)
-	conn, err := d.dial(ctx, nats.NoReconnect(), nats.ErrorHandler(func(_ *nats.Conn, _ *nats.Subscription, err error) {
+	conn, err := d.dial(ctx, nil, nats.NoReconnect(), nats.ErrorHandler(func(_ *nats.Conn, _ *nats.Subscription, err error) {
 		select {
 		case denied <- err:
 		default:

@@ -56,7 +56,8 @@ type Inbox struct {
 	backlog *connector.Backlog // counts what is dropped
 	// overrun is told the total of dropped messages after each; nil where a full inbox makes the system wait.
 	overrun func(dropped uint64)
-	slab    []byte // belongs to Put
+	// slab belongs to Put, and so does topic, which is that of the last message. Most messages share it.
+	slab, topic []byte
 	// Interrupted tells of a lost connection that Receive makes again by itself, and then calls subscribed once more.
 	Interrupted func(err error, delay time.Duration)
 
@@ -97,13 +98,16 @@ func (b *Inbox) Put(ctx context.Context, message Message) {
 		b.mu.Lock()
 	}
 	if message.Payload = b.copy(message.Payload); message.Topic != nil {
-		message.Topic = b.copy(message.Topic)
+		if b.topic == nil || !bytes.Equal(message.Topic, b.topic) {
+			b.topic = b.copy(message.Topic)
+		}
+		message.Topic = b.topic
 	}
 	if len(b.queue) == cap(b.queue) {
 		b.makeRoom()
 	}
 	b.queue = append(b.queue, message)
-	b.bytes += weight(message)
+	b.bytes += weight(&message)
 	if b.wanted > 0 && len(b.queue) >= b.wanted {
 		b.wanted = 0
 		wake(b.filled)
@@ -142,7 +146,7 @@ func (b *Inbox) copy(payload []byte) []byte {
 	return slices.Clip(b.slab[len(b.slab)-len(payload):])
 }
 
-func weight(message Message) int64 {
+func weight(message *Message) int64 {
 	size := len(message.Payload) + len(message.Topic) + overhead
 	for _, header := range message.Headers {
 		size += len(header.Name) + len(header.Value)
@@ -182,8 +186,8 @@ func (b *Inbox) take(list []Message, most int) []Message {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	taken := b.queue[:min(most, len(b.queue))]
-	for _, message := range taken {
-		b.bytes -= weight(message)
+	for i := range taken {
+		b.bytes -= weight(&taken[i])
 	}
 	list = append(list, taken...)
 	clear(taken)
@@ -200,8 +204,8 @@ func (b *Inbox) take(list []Message, most int) []Message {
 func (b *Inbox) restore(messages []Message) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for _, message := range messages {
-		b.bytes += weight(message)
+	for i := range messages {
+		b.bytes += weight(&messages[i])
 	}
 	b.queue = slices.Concat(messages, b.queue)
 }

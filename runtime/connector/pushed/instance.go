@@ -36,10 +36,9 @@ type instance struct {
 	before    int
 
 	arrived  int64
-	last     Message // the newest one that was taken and needs an acknowledgement
-	overrun  uint64  // messages that the inbox had dropped at the last report
-	impaired bool    // a fault was noted and not cleared yet
-	taken    []Message
+	last     Message            // the newest one that was taken and needs an acknowledgement
+	overrun  uint64             // messages that the inbox had dropped at the last report
+	impaired bool               // a fault was noted and not cleared yet
 	offered  connector.Payloads // its memory is used again
 }
 
@@ -117,27 +116,24 @@ func (i *instance) gather(ctx context.Context) error {
 			return err
 		}
 	}
-	for _, message := range i.take(i.room) {
-		i.queue.Add(message, len(message.Payload))
-	}
-	clear(i.taken)
+	i.queue.Extend(func(queue []Message) []Message { return i.take(queue, i.room) }, func(m *Message) int { return len(m.Payload) })
 	return nil
 }
 
-// take returns waiting messages in memory that is used again.
-func (i *instance) take(most int) []Message {
-	i.taken = i.inbox.take(i.taken[:0], most)
-	if last := newest(i.taken); last.From != nil {
+// take appends waiting messages to a list.
+func (i *instance) take(list []Message, most int) []Message {
+	longer := i.inbox.take(list, most)
+	if last := newest(longer[len(list):]); last.From != nil {
 		i.last = last
 	}
-	return i.taken
+	return longer
 }
 
 func (i *instance) Next(ctx context.Context) (Message, int, error) {
 	if err := i.inbox.await(ctx, 1, nil); err != nil {
 		return Message{}, 0, err
 	}
-	message := i.take(1)[0]
+	message := i.take(make([]Message, 0, 1), 1)[0]
 	return message, len(message.Payload), nil
 }
 

@@ -252,12 +252,15 @@ func payloads(earlier connector.Payloads, messages []Message, arrived int64) con
 		return group
 	}
 	var topics strings.Builder
-	topics.Grow(size)
 	group.Topics, group.Positions = earlier.Topics[:0], earlier.Positions[:0]
+	topic := ""
 	for i := range messages {
-		m, start := &messages[i], topics.Len()
-		topics.Write(m.Topic)
-		if topic := topics.String()[start:]; numbered {
+		m := &messages[i]
+		if start := topics.Len(); string(m.Topic) != topic {
+			topics.Write(m.Topic)
+			topic = topics.String()[start:]
+		}
+		if numbered {
 			at := connector.Position{Topic: topic, Partition: connector.NoPartition, Offset: m.Offset, Log: m.Log}
 			if m.Written != 0 {
 				at.Time = time.Unix(0, m.Written)
