@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 	"time"
+	"unsafe"
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
@@ -18,8 +19,8 @@ import (
 
 // outgoing is a record with the outcome of its last try.
 type outgoing struct {
-	kgo.Record
-	outcome error
+	kgo.Record // stays first: a promise finds the whole by it
+	outcome    error
 	// position is nil without EXACTLY ONCE.
 	position *ack.Position
 }
@@ -211,16 +212,17 @@ func (p *producer) send(ctx context.Context, round []*outgoing) {
 	}
 	var mu sync.Mutex
 	abandoned := false // a closed client still calls back
+	promise := func(record *kgo.Record, err error) {
+		mu.Lock()
+		defer mu.Unlock()
+		if !abandoned {
+			(*outgoing)(unsafe.Pointer(record)).outcome = err
+		}
+	}
 	p.queueing.Lock()
 	for _, record := range round {
 		record.outcome = errOpen
-		p.client.Produce(context.Background(), &record.Record, func(_ *kgo.Record, err error) {
-			mu.Lock()
-			defer mu.Unlock()
-			if !abandoned {
-				record.outcome = err
-			}
-		})
+		p.client.Produce(context.Background(), &record.Record, promise)
 	}
 	p.queueing.Unlock()
 	err := p.flush(ctx)

@@ -77,7 +77,7 @@ func (q *queue) Connect(ctx context.Context) error {
 
 // Publish queues the messages that have room.
 func (q *queue) Publish(_ context.Context, messages []connector.Message, outcomes []error) {
-	records := q.producer.toRecords(messages)
+	records := q.producer.toRecords(messages, &copies{})
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for i := range records {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/base64"
 	"math"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -26,7 +27,17 @@ const produceTimeout = 30 * time.Second
 type sink struct {
 	mu       sync.Mutex // Publish and Close exclude each other
 	producer *producer
+	spare    copies
 }
+
+// copies is the memory of the records of a batch.
+type copies struct {
+	arena   []byte
+	records []outgoing
+}
+
+// keptBytes and keptRecords bound the copies that a sink uses again.
+const keptBytes, keptRecords = 1 << 20, 4096
 
 func openSink(config connector.SinkConfig, further []kgo.Opt) (connector.Sink, error) {
 	plan, ok := config.Sink.(*revision.KafkaSink)
@@ -72,7 +83,7 @@ func (s *sink) Connect(ctx context.Context) error {
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	records := s.producer.toRecords(messages)
+	client, records := s.producer.client, s.producer.toRecords(messages, &s.spare)
 	open := make([]*outgoing, 0, len(records))
 	for i := range records {
 		if records[i].outcome == nil {
@@ -82,6 +93,12 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	s.producer.deliver(ctx, open)
 	for i := range records {
 		outcomes[i] = records[i].outcome
+	}
+	// A client that was dropped may still touch its records.
+	if client == nil || client != s.producer.client || cap(s.spare.arena) > keptBytes || cap(records) > keptRecords {
+		s.spare = copies{}
+	} else {
+		clear(records)
 	}
 }
 
@@ -95,16 +112,19 @@ func (s *sink) Close(context.Context) error {
 
 // toRecords copies the messages: the client may hold a record longer than Publish runs. A record that Kafka cannot
 // store has its outcome already.
-func (p *producer) toRecords(messages []connector.Message) []outgoing {
+func (p *producer) toRecords(messages []connector.Message, into *copies) []outgoing {
 	size, emitter, topic := 0, p.config.Emitter, p.topic
-	for _, message := range messages {
+	for i := range messages {
+		message := &messages[i]
 		if size += len(message.Payload); message.Attributes != nil {
 			size += len(message.Attributes.Key)
 		}
 	}
-	arena, records := make([]byte, 0, size), make([]outgoing, len(messages))
+	into.arena, into.records = slices.Grow(into.arena, size+1), slices.Grow(into.records, len(messages))
+	arena, records := into.arena, into.records[:len(messages)]
 	now := time.Now() // the client would ask for each record
-	for i, message := range messages {
+	for i := range messages {
+		message := &messages[i]
 		record, attributes := &records[i], message.Attributes
 		record.Topic, record.Value, record.Timestamp = p.topic, keep(&arena, message.Payload), now
 		record.position = message.Position
