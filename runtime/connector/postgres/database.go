@@ -59,15 +59,15 @@ func Check(client *revision.Client, _ bool) error {
 	return err
 }
 
-func read(client *revision.Client, name string) (*pgconn.Config, table.Options, error) {
+func read(client *revision.Client, name string) (*pgconn.Config, clientconfig.Postgres, error) {
 	var c clientconfig.Postgres
 	settings := connector.SettingsOf(client)
 	err := settings.Read(&c)
 	if err != nil {
-		return nil, table.Options{}, err
+		return nil, c, err
 	}
 	config, err := configure(settings, c.Addr, name)
-	return config, table.Options{Timeout: c.Timeout, AwaitsPartition: c.MissingPartition == "wait"}, err
+	return config, c, err
 }
 
 // Open checks the client and prepares a sink. It does not connect.
@@ -76,13 +76,12 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 	if !ok || config.Client == nil {
 		return nil, &failure.Internal{Detail: "a PostgreSQL sink has another plan or no client"}
 	}
-	settings, options, err := read(config.Client, "nervix "+config.Domain+"."+config.Emitter)
+	settings, own, err := read(config.Client, "nervix "+config.Domain+"."+config.Emitter)
 	if err != nil {
 		return nil, err
 	}
+	options := table.Options{Timeout: own.Timeout, AwaitsPartition: own.MissingPartition == "wait", Conflict: plan.Conflict}
 	d := &database{config: settings, plan: plan, options: options, notices: config.Notices, unwritten: map[string]bool{}}
-	var own clientconfig.Postgres
-	_ = connector.SettingsOf(config.Client).Read(&own) // read has checked them
 	d.literals = own.Bytea == "literal"
 	d.acknowledged = config.Delivery.Mode != revision.AckModeNoAck
 	for i, field := range table.Stored(plan.Conflict, config.Columns) {
@@ -91,7 +90,6 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 			d.keys = append(d.keys, i)
 		}
 	}
-	options.Conflict = plan.Conflict
 	return table.NewSink(config, options, plan.Table, plan.MaxBatch, d), nil
 }
 

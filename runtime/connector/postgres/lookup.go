@@ -46,7 +46,7 @@ func OpenAsker(config connector.AskerConfig) (connector.Asker, error) {
 	if !is {
 		return nil, &failure.Internal{Detail: "a PostgreSQL lookup has another plan"}
 	}
-	settings, options, err := read(config.Client, "nervix "+config.Domain+"."+config.Join)
+	settings, own, err := read(config.Client, "nervix "+config.Domain+"."+config.Join)
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func OpenAsker(config connector.AskerConfig) (connector.Asker, error) {
 	for _, name := range plan.Columns {
 		keys.columns = append(keys.columns, column{name: name})
 	}
-	return &asker{keys: keys, config: config, timeout: cmp.Or(options.Timeout, table.DefaultTimeout), formats: localFormats()}, nil
+	return &asker{keys: keys, config: config, timeout: cmp.Or(own.Timeout, table.DefaultTimeout), formats: localFormats()}, nil
 }
 
 // localFormats returns the statement that does fixFormats for one transaction. A pooler refuses such settings at the

@@ -42,7 +42,7 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	if !ok || config.Client == nil || config.Offsets == nil {
 		return nil, &failure.Internal{Detail: "a PostgreSQL source has another plan, no client or no place for its offsets"}
 	}
-	queries, options, err := read(config.Client, "nervix "+config.Domain+"."+config.Ingestor)
+	queries, own, err := read(config.Client, "nervix "+config.Domain+"."+config.Ingestor)
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +62,7 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	config.Progress.Doubt()
 	return &source{
 		Status: connector.NewStatus(config.Ingestor), config: config, plan: plan, queries: queries, replication: replication,
-		timeout: cmp.Or(options.Timeout, table.DefaultTimeout), fields: fieldsOf(config.Codec), chunkRows: 8192, interval: time.Second,
+		timeout: cmp.Or(own.Timeout, table.DefaultTimeout), fields: fieldsOf(config.Codec), chunkRows: 8192, interval: time.Second,
 		impaired: true,
 	}, nil
 }
