@@ -30,19 +30,28 @@ const distinctDelays = 64
 // Measure takes the times of at least one record; bounds are ascending, in seconds. A time to come has
 // no delay. It costs little per record, and next to nothing when all have one time.
 func (d *Delays) Measure(times []int64, now int64, bounds []float64) {
-	d.Low, d.High = times[0], times[0]
 	same := 1
 	for same < len(times) && times[same] == times[0] {
 		same++
 	}
-	if same == len(times) {
-		value := delay(times[0], now)
-		d.Sum = value * float64(len(times))
-		d.Counts[bucketOf(value, bounds)] = uint64(len(times))
-		d.values[0], d.distinct = repeated{indexOf(value), float64(len(times))}, 1
+	low, high := times[0], times[0]
+	for _, at := range times[same:] {
+		low, high = min(low, at), max(high, at)
+	}
+	d.Low, d.High = low, high
+	least, most := delay(high, now), delay(low, now)
+	if bucketOf(least, bounds) != bucketOf(most, bounds) || indexOf(least) != indexOf(most) || low < high && (high > now || high-low < 0) {
+		d.spread(times, now, bounds)
 		return
 	}
-	d.spread(times, now, bounds)
+	// The times of old records differ, but their delays are too long for that to show.
+	older := 0.0
+	for i := 0; low < high && i < len(times); i++ {
+		older += float64(high - times[i])
+	}
+	d.Sum = least*float64(len(times)) + older/1e9
+	d.Counts[bucketOf(least, bounds)] = uint64(len(times))
+	d.values[0], d.distinct = repeated{indexOf(least), float64(len(times))}, 1
 }
 
 // spread takes different times.
@@ -54,7 +63,6 @@ func (d *Delays) spread(times []int64, now int64, bounds []float64) {
 		for to < len(times) && times[to] == at {
 			to++
 		}
-		d.Low, d.High = min(d.Low, at), max(d.High, at)
 		value, records := delay(at, now), to-from
 		d.Sum += value * float64(records)
 		d.Counts[bucketOf(value, bounds)] += uint64(records)

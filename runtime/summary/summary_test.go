@@ -156,6 +156,12 @@ func TestDelaysAreThoseOfTheRecords(t *testing.T) {
 	require.Equal(t, [4]uint64{0, 3}, [4]uint64(one.Counts[:4]))
 	require.InDelta(t, 0.03, one.Sum, 1e-12)
 
+	var old Delays
+	old.Measure([]int64{start - 3*second, start, start - second}, start+1e6*second, bounds)
+	require.Equal(t, [4]uint64{3: 3}, [4]uint64(old.Counts[:4]))
+	require.InDelta(t, 3e6+4, old.Sum, 1e-6)
+	require.Equal(t, [2]int64{start - 3*second, start}, [2]int64{old.Low, old.High})
+
 	var f Flow
 	var many Delays
 	times := make([]int64, 100)
