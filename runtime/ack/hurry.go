@@ -72,6 +72,16 @@ func (s Set) Hurried() bool {
 	return false
 }
 
+// Patient reports whether the attempts of all rows are.
+func (s Set) Patient() (patient bool) {
+	for root := range s.origins() {
+		if patient = root.Patient; !patient {
+			break
+		}
+	}
+	return patient
+}
+
 // origins lists the attempts that await the rows, one for each run of its rows.
 func (s Set) origins() iter.Seq[*Root] {
 	return func(yield func(*Root) bool) {

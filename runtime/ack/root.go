@@ -42,6 +42,9 @@ type Root struct {
 	// counter tells that the only record stands for rows whose source awaits nothing. See Uniform.
 	counter bool
 
+	// Patient tells that the source reads on meanwhile, and that no sender waits for an answer. It is set before any share is handed out.
+	Patient bool
+
 	failed atomic.Bool // some record has failed, so that errors is worth a look
 
 	// window counts the attempt with its weight; nil for none. hurried is set under the lock.

@@ -8,6 +8,8 @@ type FilePart struct {
 	Starts []Start
 	// Unordered is that of a Position.
 	Unordered bool
+	// Patient is that of an ack.Root.
+	Patient bool
 	// Damage is why the rest of the file cannot be read. The group is then one empty record, which is refused for it.
 	Damage error
 }

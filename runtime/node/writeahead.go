@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
@@ -29,6 +30,8 @@ import (
 type writeAhead struct {
 	urgent chan struct{}
 	task   atomic.Pointer[Task]
+	// gathering tells that a timer will ask for the next write.
+	gathering atomic.Bool
 
 	// mu is held while the transform changes and while it is captured. Nothing is published under it, so that a
 	// task at a full relay keeps nobody from saving.
@@ -63,7 +66,29 @@ func (t *Task) keep(c *writeAhead) {
 	}
 }
 
+// gatherTime is how long patient rows gather for a write. Much of its cost is by key and not by row, and writes would
+// otherwise follow each other as fast as the disk allows.
+const gatherTime = 30 * time.Millisecond
+
+// gather puts the next write off if nobody is in a hurry for these rows, and otherwise asks for it at once.
+func (c *writeAhead) gather(rows ack.Set) {
+	if !rows.Patient() {
+		c.urgeNow()
+	} else if !c.gathering.Swap(true) {
+		time.AfterFunc(gatherTime, func() {
+			c.gathering.Store(false)
+			c.urgeNow()
+		})
+	}
+}
+
 func (c *writeAhead) urge() {
+	if !c.gathering.Load() {
+		c.urgeNow()
+	}
+}
+
+func (c *writeAhead) urgeNow() {
 	select {
 	case c.urgent <- struct{}{}:
 	default:
@@ -139,6 +164,7 @@ func (t *Task) takeOver(r *operator.Rows) {
 			}
 		}
 	}
+	c.gather(r.Acks)
 	// A repetition waits too: the write that holds its first copy may still fail.
 	c.waiting, r.Acks = append(c.waiting, r.Acks), ack.Set{}
 	c.want()

@@ -114,7 +114,7 @@ func (s *source) deliver(ctx context.Context, f *openFile, group file.Group, dam
 			continue
 		}
 		count := min(max(room, s.most), len(group.Lines))
-		part := &connector.FilePart{Path: f.Name, Lines: group.Lines[:count], Unordered: !s.plan.InTimeOrder, Damage: damage}
+		part := &connector.FilePart{Path: f.Name, Lines: group.Lines[:count], Unordered: !s.plan.InTimeOrder, Patient: s.flights.Ahead, Damage: damage}
 		payloads := connector.Payloads{File: part, Log: s.ledger.log, Offset: f.First + f.sent, Arrived: time.Now().UnixNano()}
 		if group.Record != nil {
 			payloads.Record = group.Record.NewSlice(0, int64(count))
