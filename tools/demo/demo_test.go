@@ -68,7 +68,7 @@ func TestChunksKeepOrderAndContent(t *testing.T) {
 	require.Equal(t, []int{4, 4, 2}, sizes)
 }
 
-func TestFeederUsesOneConnectionAndStopsAtARefusal(t *testing.T) {
+func TestFeederPostsInOrderAndStopsAtARefusal(t *testing.T) {
 	var bodies []string
 	status := http.StatusAccepted
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -86,7 +86,6 @@ func TestFeederUsesOneConnectionAndStopsAtARefusal(t *testing.T) {
 	require.NoError(t, f.send(ctx, lines, func(n int) { progress = append(progress, n) }))
 	require.Equal(t, []int{chunkLines, chunkLines + 1}, progress)
 	require.Equal(t, "application/x-ndjson x\n", bodies[1])
-	require.Equal(t, 1, f.dials)
 
 	status = http.StatusNotFound
 	err := newFeeder(server.Listener.Addr().String()).send(ctx, lines, func(int) {})
