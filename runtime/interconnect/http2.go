@@ -28,9 +28,10 @@ const (
 // so the dialler lists this among the protocols of its handshake. It is never chosen.
 const wideProtocol = "nervix-wide"
 
+// onlyHTTP2 asks for no handshake, because a wire has had its own.
 func onlyHTTP2() *http.Protocols {
 	var protocols http.Protocols
-	protocols.SetHTTP2(true)
+	protocols.SetUnencryptedHTTP2(true)
 	return &protocols
 }
 
@@ -56,14 +57,13 @@ func newTransport(conn *tls.Conn) *http.Transport {
 	return &http.Transport{
 		Protocols: onlyHTTP2(), HTTP2: settings(operation.ConnectionWindow - initialWindow),
 		MaxResponseHeaderBytes: operation.MaxHeaderBytes - headerSlack, DisableCompression: true,
-		DialTLSContext: func(context.Context, string, string) (net.Conn, error) { return conn, nil },
+		DialContext: func(context.Context, string, string) (net.Conn, error) { return newWire(conn, prefaceSize, 0), nil },
 	}
 }
 
 // serveConn serves one authenticated connection until it has ended.
 func serveConn(ctx context.Context, conn *tls.Conn, wide bool, handler http.Handler, logger *slog.Logger) {
 	listener := single{make(chan net.Conn, 1), conn.LocalAddr()}
-	listener.conn <- conn
 	server := &http.Server{
 		Handler: handler, Protocols: onlyHTTP2(), HTTP2: settings(operation.ConnectionWindow),
 		MaxHeaderBytes: operation.MaxHeaderBytes - headerSlack,
@@ -75,10 +75,13 @@ func serveConn(ctx context.Context, conn *tls.Conn, wide bool, handler http.Hand
 			}
 		},
 	}
+	spare := 0
 	if wide {
+		spare = operation.WideStreamWindow / 2
 		server.HTTP2.MaxReadFrameSize = operation.WideFrame
 		server.HTTP2.MaxReceiveBufferPerStream, server.HTTP2.MaxReceiveBufferPerConnection = operation.WideStreamWindow, operation.WideConnectionWindow
 	}
+	listener.conn <- newWire(conn, 0, spare)
 	_ = server.Serve(listener)
 }
 

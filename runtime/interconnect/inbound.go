@@ -17,7 +17,6 @@ import (
 	"nervix/generated/message"
 	"nervix/generated/operation"
 	"nervix/runtime/clock"
-	"nervix/runtime/net/direct"
 )
 
 // inbound is one accepted and authenticated connection.
@@ -70,7 +69,7 @@ func (h *Hub) host(socket net.Conn) {
 		wide = slices.Contains(hello.SupportedProtos, wideProtocol)
 		return config, nil
 	}
-	secured := tls.Server(direct.Conn(socket), config)
+	secured := tls.Server(newSocket(socket), config)
 	if err := h.in.handshake(ctx, secured); err != nil {
 		h.config.Logger.Debug("interconnect handshake failed", "address", socket.RemoteAddr(), "error", err)
 		return

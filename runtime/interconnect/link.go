@@ -16,7 +16,6 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/generated/operation"
-	"nervix/runtime/net/direct"
 )
 
 // link is one outbound connection.
@@ -70,7 +69,7 @@ func (h *Hub) connect(ctx context.Context, node string, to Seed, class operation
 	if l.wide = operation.Classes[class].Wide; l.wide {
 		config.NextProtos = append(config.NextProtos, wideProtocol)
 	}
-	secured := tls.Client(direct.Conn(socket), config)
+	secured := tls.Client(newSocket(socket), config)
 	inTime := context.AfterFunc(ctx, l.close)
 	notices, err := h.establish(ctx, l, secured, class)
 	if !inTime() || ctx.Err() != nil {
@@ -98,7 +97,7 @@ func (h *Hub) establish(ctx context.Context, l *link, secured *tls.Conn, class o
 		return nil, err
 	}
 	l.peer.Node = l.generation.nodeOf(secured.ConnectionState().PeerCertificates[0])
-	if l.client, err = newTransport(secured).NewClientConn(ctx, "https", l.peer.Endpoint); err != nil {
+	if l.client, err = newTransport(secured).NewClientConn(ctx, "http", l.peer.Endpoint); err != nil {
 		return nil, err
 	}
 	hello, err := frameOf(kindRecord, &message.Hello{Node: h.self.Node, Class: uint8(class), Endpoint: h.self.Endpoint, Epoch: h.epoch}, operation.MaxNoticeBytes)

@@ -74,6 +74,9 @@ func (o options) report(ctx context.Context) error {
 	if err := o.reportSpread(ctx, spread); err != nil {
 		return err
 	}
+	if len(chosen) == 0 && !latency {
+		return nil
+	}
 	input := newRecords(o.records)
 	if latency {
 		err = o.reportLatency(ctx, input)
