@@ -30,7 +30,34 @@ func (o *RowOrder) Sort(columns []arrow.Array, rows []int32) {
 		return
 	}
 	o.encode(columns)
-	slices.SortStableFunc(rows, func(a, b int32) int { return bytes.Compare(o.key(a), o.key(b)) })
+	slices.SortStableFunc(rows, o.compare)
+}
+
+func (o *RowOrder) compare(a, b int32) int { return bytes.Compare(o.key(a), o.key(b)) }
+
+// First lists the rows that Sort puts first in each run of equal groups, at most so many of each. groups has one for each row.
+func (o *RowOrder) First(columns []arrow.Array, groups []int32, most int) (rows []int32) {
+	o.encode(columns)
+	from, full := 0, false // of the present run in rows; when it is full, its first ones are in order
+	trim := func() {
+		slices.SortStableFunc(rows[from:], o.compare)
+		rows = rows[:from+min(most, len(rows)-from)]
+	}
+	for row := range int32(len(groups)) {
+		if row > 0 && groups[row] != groups[row-1] {
+			trim()
+			from, full = len(rows), false
+		}
+		if full && o.compare(row, rows[from+most-1]) >= 0 {
+			continue
+		}
+		if rows = append(rows, row); (len(rows)-from)/2 == most {
+			trim()
+			full = true
+		}
+	}
+	trim()
+	return rows
 }
 
 // Key returns the bytes by which a row of the columns is ordered.

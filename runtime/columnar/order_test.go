@@ -3,6 +3,7 @@ package columnar
 import (
 	"cmp"
 	"math"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -116,4 +117,23 @@ func add[T any](value *T, builder array.Builder, appendValue func(T)) {
 		return
 	}
 	appendValue(*value)
+}
+
+func TestTheFirstRowsOfEachGroupAreThoseOfASort(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 200 {
+		groups, values, sorted := []int32{}, []int32{}, []int32{}
+		for row, group := int32(0), int32(0); row == 0 || random.IntN(100) > 0; row++ {
+			group += random.Int32N(40) / 39
+			groups, values, sorted = append(groups, group), append(values, random.Int32N(9)), append(sorted, row)
+		}
+		var columns []arrow.Array
+		for _, list := range [][]int32{groups, values} {
+			columns = append(columns, Fixed(arrow.PrimitiveTypes.Int32, len(list), nil, arrow.GetBytes(list)))
+		}
+		order, most, taken := RowOrder{Descending: []bool{false, true}}, 1+random.IntN(12), map[int32]int{}
+		order.Sort(columns, sorted)
+		want := slices.DeleteFunc(sorted, func(row int32) bool { taken[groups[row]]++; return taken[groups[row]] > most })
+		require.Equal(t, want, order.First(columns, groups, most))
+	}
 }

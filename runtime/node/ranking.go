@@ -1,7 +1,9 @@
 package node
 
 import (
+	"cmp"
 	"context"
+	"math"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -54,17 +56,15 @@ func (o *output) rank(ctx context.Context, r *operator.Rows) {
 		return
 	}
 	plan, width := o.ranking.plan, o.target.Schema.NumFields()
-	sorted, windows := ascending(all.Rows), all.Columns[width].(*array.Int32).Int32Values()
-	o.ranking.order.Sort(all.Columns[width:], sorted)
-	kept, ranks := sorted[:0], make([]int64, all.Rows)
-	rank, window := int64(0), int32(-1)
-	for _, row := range sorted {
+	windows := all.Columns[width].(*array.Int32).Int32Values()
+	kept := o.ranking.order.First(all.Columns[width:], windows, int(min(cmp.Or(plan.Limit, math.MaxInt32), math.MaxInt32)))
+	ranks, rank, window := make([]int64, all.Rows), int64(0), int32(-1)
+	for _, row := range kept {
 		if windows[row] != window {
 			rank, window = 0, windows[row]
 		}
-		if rank++; plan.Limit == 0 || uint64(rank) <= plan.Limit {
-			kept, ranks[row] = append(kept, row), rank
-		}
+		rank++
+		ranks[row] = rank
 	}
 	if all.Columns = all.Columns[:width]; plan.Column != nil {
 		all.Columns[*plan.Column] = columnar.Fixed(arrow.PrimitiveTypes.Int64, all.Rows, nil, arrow.GetBytes(ranks))
