@@ -3,6 +3,8 @@ package branch
 import (
 	"cmp"
 	"container/list"
+	"encoding/binary"
+	"math/bits"
 	"slices"
 	"sync"
 	"time"
@@ -49,14 +51,25 @@ type Registry struct {
 	limit   uint64
 	last    uint64 // incarnation of the youngest key
 	entries map[string]*entry
-	recent  list.List // of *entry, least recently ingested first
+	// near has entries by a cheap hash of their short encodings. Few of many branches are busy, and a large map spreads those
+	// over more memory than a processor keeps at hand.
+	near   *[1 << nearBits]nearEntry
+	recent list.List // of *entry, least recently ingested first
 	// partitions has the order of recent for each one; it is nil unless there are several and a limit.
 	partitions []list.List
 	batch      uint64 // number of the current Assign, to find keys already in its table
+	lastKeys   int    // the size of its table
 	keys       columnar.RowKeys
 	scratch    []byte
 	saved      saved
 }
+
+type nearEntry struct {
+	words [2]uint64
+	*entry
+}
+
+const nearBits = 12
 
 // entry is a live key with its place in the LRU order.
 type entry struct {
@@ -164,17 +177,22 @@ func (r *Registry) Assign(columns []arrow.Array, rows int, now int64) ([]*Key, [
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.batch++
-	var table []*Key
+	if r.near == nil && len(r.entries) >= 1<<nearBits/16 {
+		r.near = new([1 << nearBits]nearEntry)
+	}
+	table := make([]*Key, 0, min(rows, r.lastKeys+r.lastKeys/8+1))
 	index := make([]uint32, rows)
 	r.keys.Read(columns)
 	var found *entry
 	for row := range rows {
 		r.scratch = r.keys.Append(r.scratch[:0], row)
-		// Neighbouring rows often have one key.
-		if found == nil || found.encoded != string(r.scratch) {
-			if found = r.entries[string(r.scratch)]; found == nil {
-				found = r.create(columns, row)
+		if place, words := r.nearPlace(r.scratch); place != nil {
+			if place.entry == nil || place.words != words {
+				*place = nearEntry{words, r.intern(columns, row)}
 			}
+			found = place.entry
+		} else if found == nil || found.encoded != string(r.scratch) { // neighbouring rows often have one key
+			found = r.intern(columns, row)
 		}
 		if found.batch != r.batch {
 			found.batch, found.ordinal = r.batch, uint32(len(table))
@@ -184,10 +202,32 @@ func (r *Registry) Assign(columns []arrow.Array, rows int, now int64) ([]*Key, [
 		}
 		index[row] = found.ordinal
 	}
-	if len(table) == 1 {
+	if r.lastKeys = len(table); len(table) == 1 {
 		index = nil
 	}
 	return table, index, r.shrink()
+}
+
+// intern returns the entry of a row, whose encoding is the scratch.
+func (r *Registry) intern(columns []arrow.Array, row int) *entry {
+	if found := r.entries[string(r.scratch)]; found != nil {
+		return found
+	}
+	return r.create(columns, row)
+}
+
+// nearPlace returns the place of an encoding in near, and words that no other has; nil if there is none.
+func (r *Registry) nearPlace(encoded []byte) (*nearEntry, [2]uint64) {
+	size := len(encoded)
+	if r.near == nil || size < 4 || size >= 16 {
+		return nil, [2]uint64{}
+	}
+	words := [2]uint64{uint64(binary.LittleEndian.Uint32(encoded)) | uint64(binary.LittleEndian.Uint32(encoded[size-4:]))<<32, uint64(size)}
+	if size > 8 {
+		words = [2]uint64{binary.LittleEndian.Uint64(encoded), binary.LittleEndian.Uint64(encoded[size-8:])&^0xff | uint64(size)}
+	}
+	high, low := bits.Mul64(words[0]^0x9e3779b97f4a7c15, words[1]^0xbf58476d1ce4e5b9)
+	return &r.near[(high^low)*0x9e3779b97f4a7c15>>(64-nearBits)], words
 }
 
 // Redate gives each key of the last Assign its own time of ingestion. None may lie before that of any other key.
@@ -280,7 +320,10 @@ func (r *Registry) evict(victim *entry, reason Reason) Eviction {
 		r.partitionOf(victim).Remove(victim.inPartition)
 	}
 	if delete(r.entries, victim.encoded); len(r.entries) == 0 {
-		r.entries = map[string]*entry{} // a map keeps the room of everything that it ever held
+		r.entries, r.near = map[string]*entry{}, nil // a map keeps the room of everything that it ever held
+	}
+	if place, _ := r.nearPlace([]byte(victim.encoded)); place != nil && place.entry == victim {
+		place.entry = nil
 	}
 	r.Account.Add(-victim.bytes())
 	victim.key.evicted.Store(true)

@@ -1,7 +1,9 @@
 package branch
 
 import (
+	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -107,4 +109,29 @@ func TestMaxInstancesBoundsEachPartition(t *testing.T) {
 		*own = (*own)[surplus:]
 	}
 	require.Equal(t, len(slices.Concat(live[:]...)), r.Len())
+}
+
+// Many keys share places among the near ones, differ in one byte at any length, and come back after their eviction.
+func TestManyBranchesKeepTheirKeys(t *testing.T) {
+	r := NewRegistry(&revision.Branch{TTL: 1, MaxInstances: 1500}, &revision.Schema{Fields: []revision.Field{field("name", datatype.KindString)}})
+	random, live := rand.New(rand.NewPCG(1, 2)), map[string]*Key{}
+	for range 40 {
+		names := make([]string, 500)
+		for i := range names {
+			name := []byte(strings.Repeat("a", 1+random.IntN(16)))
+			name[random.IntN(len(name))] += byte(random.IntN(20))
+			names[i] = string(name)
+		}
+		table, index, evicted := r.Assign(keys(names, nil)[:1], len(names), 0)
+		for i, name := range names {
+			key := table[index[i]]
+			require.True(t, key.Values[0] == name && !key.Evicted() && (live[name] == nil || live[name] == key), name)
+			live[name] = key
+		}
+		for _, gone := range evicted {
+			delete(live, gone.Key.Values[0].(string))
+		}
+	}
+	require.NotNil(t, r.near)
+	require.Equal(t, []int{1500, 1500}, []int{r.Len(), len(live)})
 }
