@@ -33,6 +33,13 @@ func (d *decoder) TakeLong() bool {
 	return !is || floats.TakeLong()
 }
 
+// LeaveOut implements codec.Sparing.
+func (d *decoder) LeaveOut(unread []bool) {
+	if plain, is := d.Decoder.(codec.Sparing); is {
+		plain.LeaveOut(unread)
+	}
+}
+
 // likelyIDs bounds the ids that are believed without a schema. It keeps UTF-16 text from passing for a header.
 const likelyIDs = 1 << 24
 

@@ -4,11 +4,12 @@ import (
 	"reflect"
 	"slices"
 
+	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/node"
 )
 
-// leaveOut tells the decoders of the columns that nothing reads. A server cannot know those, because anybody may subscribe to
+// leaveOut tells the decoders of the texts that nothing reads. A server cannot know those, because anybody may subscribe to
 // a relay. Where time matters, so does the size of a row: it fills the buffers.
 func (r *Replay) leaveOut(cursors []*cursor) {
 	if !node.Timeless(r.tasks) {
@@ -18,9 +19,10 @@ func (r *Replay) leaveOut(cursors []*cursor) {
 	for _, c := range cursors {
 		at := slices.IndexFunc(graph.Nodes, func(n revision.Node) bool { return n.Identity == c.ingestor.Identity() })
 		plan := graph.Nodes[at].Plan.(*revision.Ingestor)
-		unread := make([]bool, len(graph.Schemas[graph.Codecs[plan.Codec].Schema].Fields))
+		fields := graph.Schemas[graph.Codecs[plan.Codec].Schema].Fields
+		unread := make([]bool, len(fields))
 		for i := range unread {
-			unread[i] = plan.GeneralRoute == nil && !r.stepReads(plan, plan.Routes, uint32(i), map[relayColumn]bool{})
+			unread[i] = fields[i].Type.Kind == datatype.KindString && plan.GeneralRoute == nil && !r.stepReads(plan, plan.Routes, uint32(i), map[relayColumn]bool{})
 		}
 		c.ingestor.LeaveOut(unread)
 		if c.LeaveOut != nil {
