@@ -131,6 +131,9 @@ func (t *Task) Begin(ctx context.Context, timeless bool) {
 			buffer.SetPolicy(revision.Flush{})
 		}
 	}
+	if w, is := transformOf[*windowProcessor](t); is {
+		w.windows.Transient()
+	}
 	progress := t.Progress()
 	if progress != nil {
 		progress.Open()

@@ -117,37 +117,47 @@ func (w *Set) arriveAligned(state *window, at, closed int64, values arguments, r
 	return true
 }
 
-const longestRun = 512
-
 // followRun adds the rows behind one that count in the same windows, without branches. It returns their number.
-func (w *Set) followRun(r *Rows, values arguments, row int, now int64) int {
-	p, most := w.filling, min(r.Count-row-1, longestRun)
-	if w.drops {
-		most = min(most, droppedRows-1-p.rows()) // retain sums them up
+// times are those of the selected rows.
+func (w *Set) followRun(r *Rows, times []int64, values arguments, row int, now int64) int {
+	p, from, to, end := w.filling, row+1, row+1, r.Count
+	folds := w.foldsRuns && (w.grid.width <= w.grid.step || w.slides(w.earliest) && w.slides(w.slot.start))
+	if w.drops && !folds {
+		end = min(end, row+droppedRows-p.rows()) // retain sums them up
 	}
-	w.run = w.run[:0]
-	for i := row + 1; len(w.run) < most; i++ {
-		next := batch.RowAt(r.Selection, i)
-		at := r.Times[next]
-		if !w.slot.has(at) || r.Marks != nil && !w.plan.UntilEnd && (r.Marks[next] == watermark.Undated || clock.Sub(r.Marks[next], w.plan.Alignment.Lateness) >= w.slot.end) {
-			break
-		}
-		if w.histograms {
-			if _, cause := w.unfit(values, i); cause != nil {
+	marked, lateFrom, latest := r.Marks != nil && !w.plan.UntilEnd, clock.Add(w.slot.end, w.plan.Alignment.Lateness), w.Latest
+	for ; to < end && w.slot.has(times[to]); to++ {
+		if marked {
+			if mark := r.Marks[batch.RowAt(r.Selection, to)]; mark >= lateFrom || mark == watermark.Undated {
 				break
 			}
 		}
-		if at > w.Latest && at <= now {
-			w.Latest, w.arrived = at, w.Running
+		if w.histograms {
+			if _, cause := w.unfit(values, to); cause != nil {
+				break
+			}
 		}
-		w.run, w.row = append(w.run, at), next
+		if times[to] <= now {
+			latest = max(latest, times[to])
+		}
 	}
-	if len(w.run) > 0 {
-		before := p.bytes
-		p.appendRun(w.run, values, row+1)
-		w.rows, w.bytes, w.saved.changes = w.rows+len(w.run), w.bytes+p.bytes-before, w.saved.changes+len(w.run)
+	if latest > w.Latest {
+		w.Latest, w.arrived = latest, w.Running
 	}
-	return len(w.run)
+	before := p.bytes
+	if folds && (to-from >= summedRows || w.drops && p.rows()+to-from >= droppedRows) {
+		w.sumUp(p)
+		if w.viewed != w.batches {
+			w.viewed = w.batches
+			w.look(r, values)
+		}
+		w.foldView(p, from, to)
+	} else if to > from {
+		p.appendRun(times[from:to], values, from)
+	}
+	w.row = batch.RowAt(r.Selection, to-1)
+	w.rows, w.bytes, w.saved.changes = w.rows+to-from, w.bytes+p.bytes-before, w.saved.changes+to-from
+	return to - from
 }
 
 // EndAfter returns the first end of an ALIGNED window behind a time, whether that window has rows or not.
@@ -189,6 +199,8 @@ const mostMoved = 1024
 type sparePanes struct {
 	list []*pane
 	room int // in rows
+	// summary is an empty one, or nil.
+	summary *summary
 }
 
 // mostSparePanes bounds the spare panes, and spareRows the room of all.
@@ -257,6 +269,10 @@ func (w *Set) nextStart(panes []*pane, start int64) int64 {
 // dropFirst forgets the first pane of a branch.
 func (w *Set) dropFirst(state *window) {
 	w.endLedger(state.panes[0])
+	if s := state.panes[0].summary; s != nil && s.groups <= spareRows/4 && s.talliesEach == 0 {
+		s.reset()
+		w.spare.summary = s
+	}
 	if p := state.panes[0]; w.saved.checkpointed || !w.spare.keep(p) { // a capture may still list the pane
 		*p = pane{}
 	}
@@ -286,7 +302,12 @@ func (w *Set) finishAligned(c closing) {
 			covered = append(covered, p)
 		}
 	}
-	switch {
+	switch p := c.state.panes[0]; {
+	case w.foldsRuns && len(covered) == 1 && covered[0] == p && p.summary != nil && w.grid.width <= w.grid.step: // no other window needs it
+		p.summary.complete(p)
+		w.whole, *p.summary = *p.summary, w.whole
+		c.tallied = &w.whole
+		w.finish(&c)
 	case len(covered) <= 1:
 		w.finishPane(c, append(covered, c.state.panes[0])[0]) // none only where a start lies before the range of instants
 	case w.whole.readsRows:

@@ -122,21 +122,11 @@ func (s *summary) beats(slot *slot, group int, order uint64, text string, at int
 
 func (s *summary) foldChoice(slot *slot, p *pane, from int, groups []int32) {
 	values, keys := &p.values[slot.Argument], &p.values[slot.by]
-	// Most rows lose against the choice of their group, and a number tells that at once.
-	numbers, flipped := keys.words(), uint64(0)
-	if slot.Aggregate != revision.AggregateMax && slot.Aggregate != revision.AggregateArgMax {
-		flipped = math.MaxUint64
+	if slot.key != noForm && slot.key < textForm && slot.value < textForm && len(values.nulls)+len(keys.nulls) == 0 {
+		s.foldExtreme(slot, values.words()[from:], keys.words()[from:], p.times[from:], groups)
+		return
 	}
-	if slot.key == noForm {
-		numbers = nil
-	}
-	words, each := s.words, s.wordsEach
 	for n, number := range groups {
-		if numbers != nil {
-			if choice := words[int(number)*each+slot.word:][:choiceWords]; choice[chosenWord] != 0 && orderOf(slot.key, numbers[from+n])^flipped < choice[orderWord]^flipped {
-				continue
-			}
-		}
 		row, group, order, text := from+n, int(number), uint64(0), ""
 		switch {
 		case values.isNull(row) || keys.isNull(row):
@@ -144,12 +134,12 @@ func (s *summary) foldChoice(slot *slot, p *pane, from int, groups []int32) {
 		case slot.key == textForm:
 			text = keys.texts[row]
 		case slot.key != noForm:
-			order = orderOf(slot.key, numbers[row])
+			order = orderOf(slot.key, keys.bits(row))
 		}
-		choice := words[group*each+slot.word:][:choiceWords]
-		if (numbers == nil || order == choice[orderWord]) && !s.beats(slot, group, order, text, p.times[row]) {
+		if !s.beats(slot, group, order, text, p.times[row]) {
 			continue
 		}
+		choice := s.record(group)[slot.word:]
 		if choice[chosenWord], choice[orderWord], choice[timeWord] = borrowed, order, uint64(p.times[row]); slot.key == textForm {
 			s.textsOf(group)[slot.keyText] = text
 		}
@@ -160,6 +150,20 @@ func (s *summary) foldChoice(slot *slot, p *pane, from int, groups []int32) {
 			s.listsOf(group)[slot.list] = values.lists[row]
 		default:
 			choice[valueWord] = values.bits(row)
+		}
+	}
+}
+
+// foldExtreme is foldChoice for numbers without nulls. Of equal keys the earliest wins.
+func (s *summary) foldExtreme(slot *slot, values, keys []uint64, times []int64, groups []int32) {
+	words, each, of, flipped := s.words, s.wordsEach, slot.key, uint64(0)
+	if slot.Aggregate != revision.AggregateMax && slot.Aggregate != revision.AggregateArgMax {
+		flipped = math.MaxUint64
+	}
+	for n, group := range groups {
+		choice, order := (*[choiceWords]uint64)(words[int(group)*each+slot.word:]), orderOf(of, keys[n])
+		if choice[chosenWord] == 0 || order^flipped > choice[orderWord]^flipped || order == choice[orderWord] && times[n] < int64(choice[timeWord]) {
+			*choice = [...]uint64{chosenWord: borrowed, valueWord: values[n], orderWord: order, timeWord: uint64(times[n])}
 		}
 	}
 }

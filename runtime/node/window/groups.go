@@ -125,16 +125,8 @@ func (s *summary) number(p *pane, from, to int) []int32 {
 		for _, key := range s.keys {
 			probeKey(s.probes, width, key, &p.values[key.Argument], first)
 		}
-		for i := range numbers {
+		for i := s.findKnown(numbers, 0); i < len(numbers); i = s.findKnown(numbers, i+1) {
 			probe := s.probes[i*width:][:width]
-			if len(s.index) > 0 {
-				if group := s.index[probe[hashWord]&uint64(len(s.index)-1)] - 1; group >= 0 {
-					if same, unsure := sameKeys(s.words[int(group)*s.wordsEach:], probe); same && !unsure {
-						numbers[i] = group
-						continue
-					}
-				}
-			}
 			for _, key := range s.keys {
 				if key.value == textForm {
 					s.probeTexts[key.text] = ""
@@ -147,6 +139,32 @@ func (s *summary) number(p *pane, from, to int) []int32 {
 		}
 	}
 	return s.numbers
+}
+
+// findKnown numbers the probes from one on, and returns the first that is new or has a long text.
+func (s *summary) findKnown(numbers []int32, i int) int {
+	index, words, each, width := s.index, s.words, s.wordsEach, keyWords+2*len(s.keys)
+	for ; i < len(numbers) && len(index) > 0; i++ {
+		probe := s.probes[i*width:][:width]
+		for at := probe[hashWord]; ; at++ {
+			group := index[at&uint64(len(index)-1)] - 1
+			if group < 0 || probe[keyWords] == longText {
+				return i
+			}
+			own := words[int(group)*each:][:width]
+			if own[keyWords] != probe[keyWords] || own[keyWords+1] != probe[keyWords+1] {
+				continue
+			}
+			if width > keyWords+2 {
+				if same, unsure := sameKeys(own, probe); !same || unsure {
+					return i
+				}
+			}
+			numbers[i] = group
+			break
+		}
+	}
+	return i
 }
 
 // probeKey adds one key of the rows from one on to the beginnings of records, which have a width.

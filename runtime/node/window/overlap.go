@@ -135,14 +135,18 @@ func (w *Set) join(s *slide) {
 
 // finishSlide emits the window that a slide stands for.
 func (w *Set) finishSlide(c closing, s *slide) {
-	w.picked = w.picked[:0]
-	for group := range s.tail.groups {
-		w.picked = append(w.picked, int32(group))
+	if cap(w.ordered) > 16*max(len(s.ranks), 64) {
+		w.ordered = nil
 	}
-	slices.SortFunc(w.picked, func(a, b int32) int { return cmp.Compare(s.ranks[a], s.ranks[b]) })
+	w.ordered = w.ordered[:0]
+	for group, rank := range s.ranks {
+		w.ordered = append(w.ordered, int64(rank)<<32|int64(group))
+	}
+	slices.Sort(w.ordered)
 	w.whole.reset()
-	for _, group := range w.picked {
-		w.whole.set(w.whole.match(&s.tail, int(group)), &s.tail, int(group))
+	for _, ranked := range w.ordered {
+		group := int(uint32(ranked))
+		w.whole.set(w.whole.match(&s.tail, group), &s.tail, group)
 	}
 	w.whole.merge(&s.running)
 	c.tallied = &s.tallied
@@ -167,7 +171,7 @@ func (w *Set) summaryOfRows(p *pane, from, to int) *summary {
 
 func (w *Set) keptSummary(p *pane) *summary {
 	if p.summary == nil {
-		p.summary = &summary{layout: w.whole.layout}
+		p.summary, w.spare.summary = cmp.Or(w.spare.summary, &summary{layout: w.whole.layout}), nil
 	}
 	return p.summary
 }

@@ -24,9 +24,8 @@ type Set struct {
 	// lies between earliest and the end of slot.
 	slot     span
 	earliest int64
-	// filling is the pane that a row has just come to in time, and run has the times of those that follow it.
+	// filling is the pane that a row has just come to in time.
 	filling *pane
-	run     []int64
 	// endless is what Endless tells, and histograms tells that some aggregate is one.
 	endless, histograms bool
 	// stored is nil without ledgers.
@@ -46,11 +45,15 @@ type Set struct {
 	covered     []*pane
 	picked      []int32
 	ranked      []float64
+	ordered     []int64
 	recent      *recentTexts
 	// drops tells that a pane needs its rows no longer once it has summed them up. Only a replay saves none.
 	drops bool
-	// view has the columns of the last batch as a pane. Its values are nil unless there are ledgers or foldsBatches holds.
+	// foldsRuns tells that a pane need not retain a run of rows at all, and foldsAll the same for every batch.
+	foldsRuns, foldsAll bool
+	// view has the columns of a batch as a pane, and viewed is the number of the last one that a run has put there.
 	view      pane
+	viewed    int64
 	placement placement
 	// begun counts the branches that have got rows for WIDTH ALL.
 	begun int64
@@ -58,8 +61,10 @@ type Set struct {
 	// Of the batch in process: its windows in the order of its key table, the arriving row, and whether its rows pin their
 	// branches.
 	found []*window
-	row   int32
-	pin   bool
+	// warmed only keeps the compiler from leaving out the reads of warm.
+	warmed int64
+	row    int32
+	pin    bool
 }
 
 // State is what a set passes to its successor.
@@ -128,15 +133,17 @@ func NewSet(plan *revision.WindowProcessor, origin uint64) *Set {
 	if plan.Emit != nil && plan.Latest == nil {
 		w.stored = newGroupsForm(w.whole.layout)
 	}
-	if plan.Emit != nil || foldsBatches(plan, w.whole.layout) {
-		w.view.values = make([]series, len(plan.ArgumentTypes))
-	}
+	w.view.values = make([]series, len(plan.ArgumentTypes))
+	w.foldsAll = plan.UntilEnd && plan.Alignment == nil && foldsInPlace(w.whole.layout)
 	if w.whole.keyTexts > 0 && plan.Emit == nil {
 		w.recent = new(recentTexts)
 	}
 	w.reset(0)
 	return w
 }
+
+// Transient tells that the set will neither be saved nor have a successor, as in a replay.
+func (w *Set) Transient() { w.foldsRuns = hasGrid(w.plan) && foldsInPlace(w.whole.layout) }
 
 // reset begins the next emissions, with room for some rows.
 func (w *Set) reset(rows int) {
@@ -203,11 +210,15 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 		r.Count = 0
 	case w.plan.Emit != nil:
 		w.placement.times = slices.Grow(w.placement.times[:0], r.Count)[:r.Count]
-	case w.view.values != nil && len(r.Branches.Table) == 0:
+	case w.foldsAll && len(r.Branches.Table) == 0:
 		w.foldBatch(w.found[0], &r, values)
 		r.Count = 0
 	}
 	latest, inRuns := w.Latest, r.Branches.Row == nil && !r.Undated && w.plan.Emit == nil
+	times := r.Times
+	if inRuns && r.Selection != nil && r.Count > 0 && hasGrid(w.plan) {
+		times = batch.Pick(times, r.Selection)
+	}
 	for i := 0; i < r.Count; i++ {
 		w.filling = nil
 		w.row = batch.RowAt(r.Selection, i)
@@ -232,7 +243,7 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 		case !w.arriveDated(state, r.Times[w.row], mark, values, i, now):
 			refused = append(refused, Failed{w.row, -1, ErrLate, ""})
 		case inRuns && w.filling != nil:
-			i += w.followRun(&r, values, i, now)
+			i += w.followRun(&r, times, values, i, now)
 		}
 	}
 	w.filling = nil
@@ -279,6 +290,30 @@ func (w *Set) find(keys batch.Keys) {
 		}
 		w.found = append(w.found, state)
 	}
+	w.warm()
+}
+
+// warm reads the ends of the panes that the batch will likely fill. The processor then waits for the memory of many
+// branches at once, where the rows would make it wait for one after the other.
+func (w *Set) warm() {
+	sum := int64(0)
+	for _, state := range w.found {
+		p := &state.pane
+		if count := len(state.panes); count > 0 {
+			p = state.panes[count-1]
+		}
+		if last := p.rows() - 1; last >= 0 {
+			sum += p.times[last] + p.last + state.latest
+			for i := range p.values {
+				if s := &p.values[i]; last < len(s.integers) {
+					sum += s.integers[last]
+				} else if last < len(s.reals) {
+					sum += int64(s.reals[last])
+				}
+			}
+		}
+	}
+	w.warmed = sum
 }
 
 func (w *Set) newWindow(key *branch.Key) *window {
@@ -347,12 +382,18 @@ func (w *Set) retain(state *window, to *pane, at int64, values arguments, row in
 	}
 	before := to.bytes
 	if to.append(at, values, row); w.drops && to.rows() == droppedRows {
-		w.keptSummary(to).complete(to)
-		to.leave(droppedRows)
-		to.summed, to.dropped = 0, to.dropped+droppedRows
+		w.sumUp(to)
 	}
 	w.rows, w.bytes = w.rows+1, w.bytes+to.bytes-before
 	w.keepAlive(state)
+}
+
+// sumUp leaves the rows of a pane to its summary.
+func (w *Set) sumUp(p *pane) {
+	rows := p.rows()
+	w.keptSummary(p).complete(p)
+	p.leave(rows)
+	p.summed, p.dropped = 0, p.dropped+rows
 }
 
 // keepAlive pins a branch that has got rows, where they need that.

@@ -2,16 +2,14 @@ package window
 
 import (
 	"slices"
-	"strings"
 
-	"nervix/generated/revision"
 	"nervix/runtime/batch"
 )
 
-// foldsBatches reports whether a window over all rows can sum up each batch where it lies. Its summary must then keep no
+// foldsInPlace reports whether rows can be summed up where they lie in their batch. The summary must then keep no
 // text but the keys, and give the same results however the rows are cut, which the rounding of a spread does not.
-func foldsBatches(plan *revision.WindowProcessor, l *layout) bool {
-	return plan.UntilEnd && plan.Alignment == nil && !l.lasting && !l.readsRows && l.textsEach == l.keyTexts && l.listsEach+l.talliesEach == 0 &&
+func foldsInPlace(l *layout) bool {
+	return !l.lasting && !l.readsRows && l.textsEach == l.keyTexts && l.listsEach+l.talliesEach == 0 &&
 		!slices.ContainsFunc(l.slots, func(s slot) bool { return s.method == spreading })
 }
 
@@ -31,15 +29,21 @@ func (w *Set) look(r *Rows, values arguments) {
 // foldBatch sums up the rows of a window without branches, and retains none.
 func (w *Set) foldBatch(state *window, r *Rows, values arguments) {
 	w.look(r, values)
-	s := w.keptSummary(&state.pane)
-	known := len(s.texts)
-	s.fold(&w.view, 0, r.Count)
-	for i := known; i < len(s.texts); i++ {
-		s.texts[i] = strings.Clone(s.texts[i]) // or each new key would keep its batch alive
-	}
-	state.dropped, w.rows = state.dropped+r.Count, w.rows+r.Count
+	w.foldView(&state.pane, 0, r.Count)
+	w.rows += r.Count
 	w.saved.change(state)
 	w.keepAlive(state)
+}
+
+// foldView sums up some rows of the view for a pane that retains none.
+func (w *Set) foldView(p *pane, from, to int) {
+	s := w.keptSummary(p)
+	known := len(s.texts)
+	s.fold(&w.view, from, to)
+	for i := known; i < len(s.texts); i++ {
+		s.texts[i] = w.recent.clone(s.texts[i]) // or each new key would keep its batch alive
+	}
+	p.dropped += to - from
 }
 
 // placement sorts the rows of a batch by their ledgers, so that each sums up one range of the view.
