@@ -31,7 +31,8 @@
 //
 // # An idle server
 //
-// The row idle (idle.go) starts a server with a new store, and reads its resident memory 10 s after it listens.
+// The row idle (idle.go) starts a server with a new store, and reads its resident memory 10 s after it listens. Most of
+// the peak are pages of the program, which the server unmaps once it is ready. They stay in the cache of the system.
 //
 // # Between files
 //
@@ -107,7 +108,8 @@
 //     one connection without TLS, and wait at most 10 ms for a batch. The output for Benthos copies in binary form. The
 //     database itself spent 2.16 s for a million records from Nervix, and 1.64 s for those from Benthos.
 //   - Kafka and NATS: Benthos uses franz-go and nats.go, with batches of at most 1,000 and 500. Other sizes were not
-//     tried. The topic of Kafka has 4 partitions, and nothing is compressed.
+//     tried. The topic of Kafka has 4 partitions, and nothing is compressed. With TLS, which is not measured, Nervix leaves the
+//     messages of NATS to the client library, which is slower.
 //   - MQTT: Mosquitto 2.0.11, MQTT 3.1.1, QoS 0, one connection each way and groups of at most 5 ms. Benthos uses
 //     Eclipse Paho 1.5.2. Sender and broker limit the rate to 26,000 records a second.
 //   - RabbitMQ 4.2: durable queues, persistent messages and confirmations, and one consumer with a prefetch of 2,048 on both

@@ -58,6 +58,8 @@ func (b *bench) startPostgres(logical bool) *child {
 	}
 	server := b.launch("postgres", command("postgres", arguments...), func() { _ = os.RemoveAll(data) })
 	server.forks = true
+	// After SIGTERM it would wait for its sessions, and a kill leaves its shared memory behind.
+	onFailure(func() { _ = server.command.Process.Signal(os.Interrupt) })
 	return server
 }
 
