@@ -84,7 +84,7 @@ type site struct {
 	t        *testing.T
 	rows     *client.Subscription
 	within   time.Duration
-	resident float64 // before any stranger came
+	resident float64 // before any stranger came; the pages of the program come and go
 }
 
 // open starts the server twice, so that it has never seen the password of the user "absent" and must hash
@@ -111,7 +111,7 @@ func open(t *testing.T, binary string) *site {
 			require.NoError(t, last.Err())
 		}
 	}
-	s.rows, s.resident = last.Subscriptions[0], s.metric("process_resident_memory_bytes")
+	s.rows, s.resident = last.Subscriptions[0], float64(s.PrivateMemory())
 	return s
 }
 
@@ -157,7 +157,7 @@ func (s *site) work() {
 		id++
 		s.pass(id)
 		s.request(http.MethodGet, s.Observability+"/readyz", "")
-		growth = max(growth, s.metric("process_resident_memory_bytes")-s.resident)
+		growth = max(growth, float64(s.PrivateMemory())-s.resident)
 		return true
 	})
 	s.t.Logf("%d rounds, slowest login %s, memory grew by %.0f MB, %.1f s of CPU", id, slowest, growth/1e6, s.metric("process_cpu_seconds_total"))
