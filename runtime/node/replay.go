@@ -12,6 +12,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/node/flush"
 	"nervix/runtime/node/operator"
+	"nervix/runtime/node/window"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
 )
@@ -47,6 +48,17 @@ func paceOfAll(tasks []*Task) operator.Pace {
 
 // Timeless reports whether no result of a graph depends on when its rows arrive.
 func Timeless(tasks []*Task) bool { return paceOfAll(tasks) == operator.ByBatch }
+
+// NeedsShares reports whether a result of a replay may depend on rows having shares of their own. No source listens there,
+// but state treats such rows differently: it knows their positions, and pins their branches.
+func NeedsShares(tasks []*Task) bool {
+	return !Timeless(tasks) || slices.ContainsFunc(tasks, func(t *Task) bool {
+		if w, is := transformOf[*windowProcessor](t); is {
+			return w.latest != nil || t.branches != nil && (t.evicts() || !window.HoldsBranches(w.plan) && !w.plan.UntilEnd)
+		}
+		return t.needs != 0 || t.writeAhead != nil
+	})
+}
 
 // evicts reports whether a new branch of the graph can end another.
 func (t *Task) evicts() bool {

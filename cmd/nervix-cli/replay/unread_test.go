@@ -66,3 +66,22 @@ func TestTextsThatNothingReadsChangeNoResult(t *testing.T) {
 		require.Equal(t, c.unread, unread, c.steps)
 	}
 }
+
+// A join, which gets no row here, makes all rows of its graph carry shares.
+func TestSparingSharesChangesNoResult(t *testing.T) {
+	for _, c := range [][2]string{
+		{"", "CREATE JUNCTION j FROM events WHERE k > 0 INTO results SET id = 100 / (id % 50);"},
+		{"", "CREATE WINDOW PROCESSOR w FROM events WIDTH 9s STEP 3s ALIGNED GROUP BY k INTO results SET ids = sum(id);"},
+		{"BRANCHED BY by_k", "CREATE WINDOW PROCESSOR w FROM events GAP 2s INTO results SET ids = sum(id);"},
+	} {
+		text := `CREATE CLIENT broker TYPE NATS CONFIG {'addr' = 'nats://127.0.0.1:1'}; CREATE BRANCH by_k (k I64) TTL 1m;
+			CREATE INGESTOR others FROM ENDPOINT '/others' DECODE JSON (id I64) INTO others;
+			CREATE INGESTOR events FROM ENDPOINT '/events' DECODE JSON (id I64, k I64, at DATETIME) TIMESTAMP AT at INTO events ` + c[0] + ";" + c[1] +
+			"CREATE EMITTER results FROM results TO NATS broker SUBJECT s MODE NO_ACK RETRY POLICY BACKOFF 1s MAX 1s ENCODE JSON;"
+		files := [2][][]byte{drawFiles(rand.New(rand.NewPCG(3, 0)))[0]}
+		want, _ := inPieces(t, planOf(t, text+"CREATE JUNCTION c FROM others INTO copied; CREATE JOIN idle FROM others WITH copied ON id = right.id MATCH LATEST ON MISSING DROP INTO unused;"), files, 40)
+		got, _ := inPieces(t, planOf(t, text), files, 40)
+		require.Greater(t, len(want), 10)
+		require.Equal(t, want, got, c[1])
+	}
+}

@@ -40,6 +40,8 @@ type flatColumn struct {
 	plain         []byte
 	coded         bool
 
+	// expected is the size of the texts of the last batch.
+	expected  int
 	numbers   []uint32
 	stretches []stretch
 }
@@ -78,7 +80,7 @@ func (c *flatColumn) next(most int) (column arrow.Array) {
 	var values, validity []byte
 	var offsets []int32
 	if c.width == 0 {
-		offsets = make([]int32, 1, most+1)
+		values, offsets = make([]byte, 0, c.expected+c.expected/16+block), make([]int32, 1, most+1)
 	}
 	rows := 0
 	for rows < most && (c.left > 0 || c.turnPage()) {
@@ -117,6 +119,7 @@ func (c *flatColumn) next(most int) (column arrow.Array) {
 		values = spread[uint64](values, validity, rows)
 	}
 	if c.width == 0 {
+		c.expected = len(values)
 		return columnar.Strings(rows, validity, offsets, values)
 	}
 	return columnar.Fixed(c.to, rows, validity, values)

@@ -104,6 +104,9 @@ func (r *Replay) Play(ctx context.Context, feeds []Feed) error {
 		if ingestor == nil {
 			return errors.New("the revision has no ingestor for a feed")
 		}
+		if !node.NeedsShares(r.tasks) {
+			ingestor.SpareShares()
+		}
 		pace := node.PaceOf(r.tasks, ingestor.Task, feed.Time != nil && ingestor.DatedOtherwise(*feed.Time))
 		cursors[i] = &cursor{Feed: feed, index: i, replay: r, ingestor: ingestor, logs: ingestor.LogsRefusals(), pace: pace, latest: undated}
 	}
@@ -260,10 +263,15 @@ func (c *cursor) date(ctx context.Context, index int) {
 	if p.arrivals != nil {
 		return
 	}
+	if p.times == nil {
+		p.arrivals = slices.Repeat([]int64{c.latest}, p.Rows())
+		return
+	}
 	p.arrivals = make([]int64, p.Rows())
-	for row := range p.arrivals {
-		if p.times != nil && p.times.IsValid(row) {
-			switch at := min(int64(p.times.Value(row)), lastTime); {
+	complete := p.times.NullN() == 0
+	for row, own := range p.times.Values() {
+		if complete || p.times.IsValid(row) {
+			switch at := min(int64(own), lastTime); {
 			case at <= c.latest:
 			case clock.Sub(at, c.latest) > lead && c.misdated(ctx, at, index, row):
 				p.future = append(p.future, row)

@@ -135,7 +135,9 @@ func (n *ingestor) track(group *decoded, a *arrivals, from, count int) {
 			record++
 			n.refuseUndecodable(group, a, refusal, ack.Share{}, before)
 		}
-		if count > 0 {
+		if a.replayed {
+			group.rows += count
+		} else if count > 0 {
 			group.add(ack.Uniform(ack.NewRoot(1, n.host.Env().Tracker), count), count, arrived)
 		}
 		return

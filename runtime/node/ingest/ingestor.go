@@ -84,6 +84,8 @@ type ingestor struct {
 	idle   []*decoded // groups that were processed, used again
 	// first is the decoder that was compiled; others are made like it.
 	first codec.Decoder
+	// shareless is set by SpareShares.
+	shareless bool
 	// turns bounds the parts that swell beside each other; nil unless the codec can make them.
 	turns chan struct{}
 

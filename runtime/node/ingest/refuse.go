@@ -50,7 +50,7 @@ type arrivals struct {
 	made []int
 	// root covers all records; it is nil before the first part, and without acknowledgement.
 	root *ack.Root
-	// replayed records get their root when they are fed.
+	// replayed records get their shares and times when they are fed, so that no watermark waits for those whose time has not come.
 	replayed bool
 	// work is that of jaq programs, and stopped tells that it has ended.
 	work    budget.Work

@@ -41,6 +41,9 @@ func (n *Ingestor) LeaveOut(unread []bool) {
 	}
 }
 
+// SpareShares lets one counter stand for the rows that are fed together, whatever the mode.
+func (n *Ingestor) SpareShares() { n.work.shareless = true }
+
 // Decode begins to decode payloads. Their memory is free when Next has returned nil. A Record is taken as their rows;
 // it must not be given where refused records are sent on. The origin of a row is its line plus base.
 func (n *Ingestor) Decode(ctx context.Context, payloads connector.Payloads, base int64) *Decoding {
@@ -74,13 +77,8 @@ func (d *Decoding) Next() *Records {
 	d.done = d.left.stopped || d.left.next >= len(d.left.Records)
 	group.columns, _ = group.decoder.Finish()
 	n.returnDecoder(group)
-	// Feed opens attempts of its own, so that no watermark waits for records whose time has not come.
-	for _, set := range group.acks {
-		set.Resolve(nil)
-	}
 	r := &Records{group: group}
 	for i := range group.refused {
-		group.refused[i].share.Resolve(nil)
 		r.before = append(r.before, group.refused[i].before)
 	}
 	return r
@@ -115,7 +113,7 @@ func (n *Ingestor) Feed(ctx context.Context, r *Records, from int, arrived []int
 		part := r.group.slice(from, to)
 		part.arrived, part.origins.Turns, part.counts = arrived, turns, []int{part.rows}
 		n.work.describeFed(part)
-		if n.work.acknowledges() {
+		if n.work.acknowledges() && !n.work.shareless {
 			part.acks = []ack.Set{ack.Records(ack.NewRoot(part.rows, nil))}
 		} else {
 			part.acks = []ack.Set{ack.Uniform(ack.NewRoot(1, nil), part.rows)}

@@ -152,6 +152,8 @@ func (w *Set) reset(rows int) {
 		columns[i] = outcome{plan: &w.plan.Accumulators[i], form: formOf(w.plan.Accumulators[i].Type)}
 		if columns[i].form < textForm {
 			columns[i].bits = make([]uint64, 0, rows)
+		} else if columns[i].form == textForm {
+			columns[i].texts = make([]string, 0, rows)
 		}
 	}
 	w.emitted = Emissions{
