@@ -36,6 +36,7 @@
 // Until Config.Raised, a node speaks the contract of the last release too, so that a cluster is upgraded node by node.
 //
 // Connections for relays and state are wide: their listener has larger windows and takes larger frames.
+// Beneath HTTP/2, a request with its headers, and an answer with its credit, each leave in one system call (wire.go).
 //
 // # What an exchange holds
 //

@@ -32,6 +32,10 @@
 // A crossing is cheapest when batches queue, because they then travel as one. Few batches queue after a source that waits
 // for acknowledgements, or in a relay of small CAPACITY.
 //
+// In the rows with a window, about half of what three nodes add is the transport: HTTP/2 copies a body several times and passes
+// it from goroutine to goroutine. Kept streams for writes of state and for reports gained nothing. Letting batches gather
+// for 5 ms before they cross gained a tenth at most, at the price of that delay.
+//
 // The manual's times of commands and failovers come from another program:
 //
 //	go test ./tools/test/scenario -v -parallel 1 -run 'Cluster.*Times' -timed-commands 500 -timed-failovers 6
