@@ -18,11 +18,11 @@ func (w *Set) look(r *Rows, values arguments) {
 	if w.view.times = r.Times; r.Selection != nil {
 		w.view.times = batch.Pick(r.Times, r.Selection)
 	}
-	for i := range values {
+	for i, shown := range values {
 		if w.whole.listsEach == 0 {
-			values[i].lists = nil // they are only counted
+			shown.lists = nil // they are only counted, but a pane may still retain other rows of the batch
 		}
-		w.view.values[i] = values[i].view(r.Count, w.view.values[i].texts)
+		w.view.values[i] = shown.view(r.Count, w.view.values[i].texts)
 	}
 }
 

@@ -7,8 +7,12 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/watermark"
 )
@@ -86,4 +90,27 @@ func TestRunsOfRowsGiveWhatSingleRowsGive(t *testing.T) {
 		require.Equal(t, want, run(false, false))
 		require.Equal(t, want, run(false, true))
 	})
+}
+
+func TestRunsCountCollections(t *testing.T) {
+	list := datatype.Type{Kind: datatype.KindVec, Element: &i64}
+	set := NewSet(&revision.WindowProcessor{
+		Width: revision.WindowBound{Duration: 10}, Step: revision.WindowBound{Duration: 10}, Alignment: &revision.Alignment{},
+		ArgumentTypes: []datatype.Type{list}, Accumulators: []revision.Accumulator{{Aggregate: revision.AggregateCount, Type: i64}},
+	}, 0)
+	set.Transient()
+	// The second window begins behind a run that is summed up in its batch, and goes on in the next batch.
+	for _, times := range [][]int64{append(make([]int64, 2*summedRows), 10, 11, 12), {13}} {
+		lists := array.NewListBuilder(memory.DefaultAllocator, arrow.PrimitiveTypes.Int64)
+		for _, at := range times {
+			lists.Append(at != 11)
+		}
+		set.Add(Rows{Arguments: []arrow.Array{lists.NewArray()}, Count: len(times), Times: times}, future)
+	}
+	set.CloseAll(future, math.MaxInt)
+	_, columns, err := set.Take()
+	require.NoError(t, err)
+	require.Equal(t, []int64{2 * summedRows, 3}, columns[0].(*array.Int64).Int64Values())
+	_, bytes := set.Size()
+	require.Zero(t, bytes)
 }
