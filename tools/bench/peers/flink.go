@@ -53,8 +53,7 @@ func (c *cost) further(sizes [2]int) float64 {
 // flink gives each chosen job to run and to a server, and the same to Flink without and with checkpoints. It returns their table.
 func (b *bench) flink(chosen *regexp.Regexp, withPeer bool) (table string) {
 	sizes := [2]int{flinkSales / b.scale / 10, flinkSales / b.scale}
-	state, err := os.MkdirTemp("", "nervix-bench-state-")
-	check(err)
+	state := temporary("", "nervix-bench-state-")
 	defer os.RemoveAll(state)
 	for i := range flinkJobs {
 		job := &flinkJobs[i]
