@@ -54,7 +54,8 @@
 //   - run has one thread. Neither it nor its Flink saves any state.
 //   - A server reads FROM FILES with the default mode, and keeps its store on the disk of TMPDIR. Its Flink writes a checkpoint to that disk each second.
 //   - Flink has one slot, its state on the heap, reuse of objects, the serial collector with a young generation of 512 MB, and
-//     mini-batches of a second for the totals. flink.go has the settings.
+//     mini-batches of a second for the totals. flink.go has the settings. With RocksDB and incremental checkpoints, the job
+//     latest, whose state is the largest, took more than twice the CPU time.
 //
 // # Nexmark
 //
