@@ -163,7 +163,7 @@ func (s *Stream) openParquet(from Seekable, served bool) (*Table, error) {
 		properties.BufferSize = max(properties.BufferSize, int64(min(columnBytes, servedBytes/max(1, meta.Schema.NumColumns()))))
 	}
 	t.next = s.checked(func() (Batch, error) { return t.nextColumns(s, step) }, step, from, meta)
-	err = t.describe(opened, flatColumn{file: from, meta: meta, properties: properties, most: room.most})
+	err = t.describe(flatColumn{file: from, opened: opened, meta: meta, properties: properties, most: room.most})
 	if err == nil && len(t.readers) == 0 {
 		err = s.Unusable("it has no column")
 	}
@@ -174,8 +174,8 @@ func (s *Stream) openParquet(from Seekable, served bool) (*Table, error) {
 }
 
 // describe finds the types of the columns of Parquet, and makes their readers. flat has what those of the file share.
-func (t *Table) describe(opened *pqfile.Reader, flat flatColumn) (err error) {
-	meta := opened.MetaData()
+func (t *Table) describe(flat flatColumn) (err error) {
+	opened, meta := flat.opened, flat.meta
 	t.Int96, err = int96AsBytes(meta)
 	if err != nil {
 		return err

@@ -19,6 +19,7 @@ import (
 // of a dictionary. It gives up at anything else, damage too, and leaves it to the Arrow module.
 type flatColumn struct {
 	file       io.ReaderAt
+	opened     *pqfile.Reader
 	meta       *metadata.FileMetaData
 	properties *parquet.ReaderProperties
 	index      int
@@ -184,7 +185,7 @@ func (c *flatColumn) openChunk() bool {
 	c.group, c.owed, c.dictionary, c.words = c.group+1, chunk.NumValues(), nil, c.words[:0]
 	stream, err := c.properties.GetStream(c.file, startOf(chunk), chunk.TotalCompressedSize())
 	if err == nil && c.pages == nil {
-		c.pages, err = pqfile.NewPageReader(stream, c.owed, chunk.Compression(), c.properties.Allocator(), nil)
+		c.pages, err = c.opened.RowGroup(c.group - 1).GetColumnPageReader(c.index)
 	}
 	expect(err == nil)
 	c.pages.Reset(stream, c.owed, chunk.Compression(), nil)
