@@ -210,9 +210,12 @@ func (p *producer) send(ctx context.Context, round []*outgoing) {
 			return
 		}
 	}
+	var promised sync.WaitGroup
+	promised.Add(len(round))
 	var mu sync.Mutex
 	abandoned := false // a closed client still calls back
 	promise := func(record *kgo.Record, err error) {
+		defer promised.Done()
 		mu.Lock()
 		defer mu.Unlock()
 		if !abandoned {
@@ -227,6 +230,7 @@ func (p *producer) send(ctx context.Context, round []*outgoing) {
 	p.queueing.Unlock()
 	err := p.flush(ctx)
 	if err == nil {
+		promised.Wait() // no flush waits for a record that the client has refused to buffer
 		for i, record := range round {
 			if record.outcome == nil && (i == 0 || record.Topic != round[i-1].Topic) {
 				p.informed[record.Topic] = true
