@@ -29,7 +29,7 @@ type frames struct {
 }
 
 func newFrames(socket net.Conn, take taker) *frames {
-	return &frames{Conn: socket, from: bufio.NewReaderSize(socket, frameBytes), take: take}
+	return &frames{Conn: socket, from: bufio.NewReader(socket), take: take}
 }
 
 func (f *frames) Read(to []byte) (int, error) {
@@ -44,6 +44,8 @@ func (f *frames) Read(to []byte) (int, error) {
 		}
 		if _, _ = f.from.Discard(len(text) - len(rest)); need > frameBytes {
 			f.passing = -1
+		} else if size := f.from.Size(); size < frameBytes && max(need, len(text)) >= size {
+			f.from = bufio.NewReaderSize(f.from, frameBytes) // only a busy connection of many needs the room
 		}
 	}
 	if f.passing < 0 {
