@@ -320,13 +320,13 @@ func (s *sink) Close(ctx context.Context) error {
 	return err
 }
 
-// disconnect drops the connection, if there is one.
+// disconnect drops the connection, if there is one. That also ends the goroutine of the JetStream publisher, which
+// CleanupPublisher would leave waiting for ever if it has not run yet.
 func (s *sink) disconnect(ctx context.Context) {
 	if s.conn == nil {
 		return
 	}
 	s.conn.cut()
-	s.js.CleanupPublisher()
 	s.conn.close(ctx)
 	s.conn, s.js = nil, nil
 }
