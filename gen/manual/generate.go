@@ -139,6 +139,14 @@ func (p pages) write(directory string) error {
 			return err
 		}
 	}
+	tables, err := comparisons(p[chartedPage])
+	if err != nil {
+		return err
+	}
+	err = output.Add(chartFile, chart(tables))
+	if err != nil {
+		return err
+	}
 	return output.Write(".md")
 }
 

@@ -105,3 +105,17 @@ func TestLongCellsAreRefused(t *testing.T) {
 		})
 	}
 }
+
+func TestTheChartShowsTheTablesOfTheBenchmarks(t *testing.T) {
+	const page = "## Against <them>\n\n| Work | CPU: Nervix | Peer 2.1 | Ratio |\n| --- | --: | --: | --: |\n| `win` | **1.00** | 4.00 | 4.0 |\n| loss | 2.00 | 1.00 | 0.5 |\n" +
+		"\n| Work | CPU | Memory | Records |\n| --- | --: | --: | --: |\n| other | 1 | 2 | 3 |\n"
+	tables, err := comparisons(page)
+	require.NoError(t, err)
+	require.Equal(t, []comparison{{"Against <them>", "Peer 2.1", []bar{{"win", 1, 4}, {"loss", 2, 1}}}}, tables)
+	drawn := string(chart(tables))
+	require.Contains(t, drawn, "Against &lt;them&gt;")
+	require.Regexp(t, `(?s)<rect x="335" y="\d+" width="116".*4.0× \(1.00 s, Peer 4.00 s\).*<rect x="277" y="\d+" width="58"`, drawn)
+
+	_, err = comparisons(strings.Replace(page, "0.5", "2.0", 1))
+	require.ErrorContains(t, err, "the ratio of 'loss' does not follow")
+}

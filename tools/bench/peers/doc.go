@@ -107,7 +107,7 @@
 //     results are delivered.
 //   - PostgreSQL 15 has its default settings and its files in memory. Both sides write batches of about 1,000 rows over
 //     one connection without TLS, and wait at most 10 ms for a batch. The output for Benthos copies in binary form. The
-//     database itself spent 2.16 s for a million records from Nervix, and 1.64 s for those from Benthos.
+//     database itself spent 5.7 s for a million records from Nervix, and 3.0 s for those from Benthos.
 //   - Kafka and NATS: Benthos uses franz-go and nats.go, with batches of at most 1,000 and 500. Other sizes were not
 //     tried. The topic of Kafka has 4 partitions, and nothing is compressed. With TLS, which is not measured, Nervix leaves the
 //     messages of NATS to the client library, which is slower.
@@ -117,13 +117,14 @@
 //     sides. The broker limits the rate.
 //
 // The rows for MQTT and PostgreSQL run only where mosquitto, initdb and postgres are installed, and those for RabbitMQ
-// only with micromamba. The manual's figures are from SCALE=2.
+// only with micromamba.
 //
 // # Reading the figures
 //
 //   - The guest searches and converts eight bytes at a time, into one buffer. Byte by byte it takes about 3 times the
 //     time of NSPL, and bytes.ToUpper is slower still.
-//   - For totals from Parquet, run unpacks and hashes the string of every record, and does not group on the dictionary.
+//   - For totals from Parquet, starting run and drawing its graph cost most of what DuckDB needs in all. Grouping on the
+//     dictionary would save about a fifth.
 //   - An Arrow batch takes five frames and carries its schema, which outweighs the parsing of a hundred records.
 //   - Nexmark's query 10 writes partitioned files, which run does not, and query 12 goes by the wall clock, so its result
 //     cannot be checked. Of several rows that tie, queries 5 and 7 give one.
