@@ -57,7 +57,7 @@ func comparisons(page string) (list []comparison, _ error) {
 
 // chart draws each ratio as a bar on a logarithmic axis. A bar points left where the peer needs less.
 func chart(list []comparison) []byte {
-	const width, lineHeight, labelsEnd, even, perDoubling = 800, 17, 270, 335, 58
+	const width, lineHeight, labelsEnd, even, perDoubling = 840, 17, 260, 360, 58
 	place := func(ratio float64) float64 { return even + perDoubling*math.Log2(ratio) }
 	var marks strings.Builder
 	text := func(x float64, y int, style, content string) {
@@ -85,6 +85,6 @@ func chart(list []comparison) []byte {
 		text(place(ratio), 50, `text-anchor="middle" fill="#666"`, fmt.Sprint(ratio, "×"))
 	}
 	// The white ground keeps the text readable in a dark theme.
-	return fmt.Appendf(nil, "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %[1]d %[2]d\" width=\"%[1]d\" font-family=\"sans-serif\" font-size=\"12\">\n"+
+	return fmt.Appendf(nil, "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %[1]d %[2]d\" width=\"%[1]d\" height=\"%[2]d\" font-family=\"sans-serif\" font-size=\"12\">\n"+
 		"<!-- Generated from spec/ by go generate. DO NOT EDIT. -->\n<rect width=\"%[1]d\" height=\"%[2]d\" fill=\"#fff\"/>\n%s%s</svg>\n", width, y+lineHeight, grid, marks.String())
 }

@@ -114,7 +114,7 @@ func TestTheChartShowsTheTablesOfTheBenchmarks(t *testing.T) {
 	require.Equal(t, []comparison{{"Against <them>", "Peer 2.1", []bar{{"win", 1, 4}, {"loss", 2, 1}}}}, tables)
 	drawn := string(chart(tables))
 	require.Contains(t, drawn, "Against &lt;them&gt;")
-	require.Regexp(t, `(?s)<rect x="335" y="\d+" width="116".*4.0× \(1.00 s, Peer 4.00 s\).*<rect x="277" y="\d+" width="58"`, drawn)
+	require.Regexp(t, `(?s)<rect x="360" y="\d+" width="116".*4.0× \(1.00 s, Peer 4.00 s\).*<rect x="302" y="\d+" width="58"`, drawn)
 
 	_, err = comparisons(strings.Replace(page, "0.5", "2.0", 1))
 	require.ErrorContains(t, err, "the ratio of 'loss' does not follow")
