@@ -72,7 +72,7 @@ func (s Set) Hurried() bool {
 	return false
 }
 
-// Patient reports whether the attempts of all rows are.
+// Patient reports whether all awaited rows come from patient attempts. It is false if no row is awaited.
 func (s Set) Patient() (patient bool) {
 	for root := range s.origins() {
 		if patient = root.Patient; !patient {

@@ -8,7 +8,7 @@ type FilePart struct {
 	Starts []Start
 	// Unordered is that of a Position.
 	Unordered bool
-	// Patient is that of an ack.Root.
+	// Patient tells that the source reads on without the outcome of this part. See ack.Root.Patient.
 	Patient bool
 	// Damage is why the rest of the file cannot be read. The group is then one empty record, which is refused for it.
 	Damage error

@@ -230,7 +230,7 @@ func (p *producer) send(ctx context.Context, round []*outgoing) {
 	p.queueing.Unlock()
 	err := p.flush(ctx)
 	if err == nil {
-		promised.Wait() // no flush waits for a record that the client has refused to buffer
+		promised.Wait() // Flush does not wait for a record that the client refuses to buffer, but that promise follows at once
 		for i, record := range round {
 			if record.outcome == nil && (i == 0 || record.Topic != round[i-1].Topic) {
 				p.informed[record.Topic] = true

@@ -45,7 +45,7 @@ func (f *frames) Read(to []byte) (int, error) {
 		if _, _ = f.from.Discard(len(text) - len(rest)); need > frameBytes {
 			f.passing = -1
 		} else if size := f.from.Size(); size < frameBytes && max(need, len(text)) >= size {
-			f.from = bufio.NewReaderSize(f.from, frameBytes) // only a busy connection of many needs the room
+			f.from = bufio.NewReaderSize(f.from, frameBytes) // the buffer starts small, because an ingestor may have a thousand idle connections
 		}
 	}
 	if f.passing < 0 {
