@@ -54,8 +54,13 @@ func (s *Server) newGRPC() *grpc.Server {
 	return server
 }
 
-// Serve accepts connections of gRPC until Stop; it closes the listener. It returns nil after Stop.
-func (s *Server) Serve(listener net.Listener) error { return s.grpc.Serve(s.limit(listener)) }
+// Serve accepts connections of gRPC until Stop; it closes the listener. It returns nil after Stop, even if Stop came first.
+func (s *Server) Serve(listener net.Listener) error {
+	if err := s.grpc.Serve(s.limit(listener)); !errors.Is(err, grpc.ErrServerStopped) {
+		return err
+	}
+	return nil
+}
 
 func (s *Server) serveGRPC(above grpc.ServerStream) error {
 	ctx := above.Context()

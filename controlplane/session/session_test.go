@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/test/bufconn"
 
 	"nervix/controlplane/session"
 	"nervix/controlplane/session/sessiontest"
@@ -325,6 +326,14 @@ func TestStopSaysByeAndWaits(t *testing.T) {
 	require.Equal(t, wire.ByeReasonServerStopping, r.next().Report.(*wire.Bye).Reason)
 	require.Equal(t, string(failure.CodeShuttingDown), silent.next().Report.(*wire.Refused).Failure.Code)
 	require.False(t, receive(t, handler.Closed()))
+}
+
+// A signal can stop a server before the goroutines of its listeners have begun.
+func TestAStopThatOvertakesTheStartIsNoFailure(t *testing.T) {
+	server := session.New(session.DefaultConfig(), &sessiontest.Handler{})
+	server.Stop(t.Context())
+	require.NoError(t, server.Serve(bufconn.Listen(1)))
+	require.NoError(t, server.ServeWeb(bufconn.Listen(1), session.Web{}))
 }
 
 func TestNoticesBeyondTheBoundAreCounted(t *testing.T) {
