@@ -12,8 +12,6 @@ import (
 )
 
 const (
-	// flinkSales is the size of the larger input. The smaller one has a tenth of it.
-	flinkSales = 2_500_000
 	// serverGoal is the multiple of the CPU time of a server that Flink with checkpoints should need.
 	serverGoal = 5
 	// resultPatience is how long a server may give no result.
@@ -52,7 +50,7 @@ func (c *cost) further(sizes [2]int) float64 {
 
 // flink gives each chosen job to run and to a server, and the same to Flink without and with checkpoints. It returns their table.
 func (b *bench) flink(chosen *regexp.Regexp, withPeer bool) (table string) {
-	sizes := [2]int{flinkSales / b.scale / 10, flinkSales / b.scale}
+	sizes := [2]int{b.sales / b.scale / 10, b.sales / b.scale}
 	state := temporary("", "nervix-bench-state-")
 	defer os.RemoveAll(state)
 	for i := range flinkJobs {
