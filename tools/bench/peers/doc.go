@@ -1,10 +1,10 @@
 // Command peers feeds the same records to Nervix and to the stream processors that users would pick
 // instead, waits until every expected result is out, checks results, and compares CPU time.
 //
-//	make bench               # everything, about 80 minutes, half of them for Flink
+//	make bench               # everything, about 80 minutes, a third of them for Flink
 //	make bench SCALE=20      # a twentieth of the records
 //	make bench BASE=COMMIT   # the working tree against a commit
-//	peers -bin DIR [-scale N] [-runs N] [-only REGEXP] [-noise PERCENT]
+//	peers -bin DIR [-scale N] [-runs N] [-only REGEXP] [-noise PERCENT] [-sales N]
 //
 // One record is {"id":int,"value":"80 to 120 characters","tenant":"t0 to t999","amount":float,
 // "ts":"RFC 3339"}, 190 bytes with its newline; half of the values contain an x. The rows of the
@@ -126,6 +126,4 @@
 //   - For totals from Parquet, starting run and drawing its graph cost most of what DuckDB needs in all. Grouping on the
 //     dictionary would save about a fifth.
 //   - An Arrow batch takes five frames and carries its schema, which outweighs the parsing of a hundred records.
-//   - Nexmark's query 10 writes partitioned files, which run does not, and query 12 goes by the wall clock, so its result
-//     cannot be checked. Of several rows that tie, queries 5 and 7 give one.
 package main
