@@ -70,8 +70,8 @@ func TestTotalsDoNotGrowWithTheirRows(t *testing.T) {
 	requireTotals(groups, many/groups)
 	require.Positive(t, small.State)
 	require.Equal(t, small.State, large.State)
-	// The saved state is written anew once it has more than six versions of each group.
-	require.Less(t, large.Saved, 7*small.State)
+	// The saved state is written anew once it has more than twelve versions of each group.
+	require.Less(t, large.Saved, 13*small.State)
 	// The buffers and journals of the store fill up with the writes of any state, and then stay as they are.
 	require.Less(t, large.Heap, min(small.Heap+3*storeBuffer, half.Heap+storeBuffer))
 	require.Less(t, large.Folder, min(small.Folder+6*storeBuffer, half.Folder+2*storeBuffer))
