@@ -21,6 +21,7 @@ import (
 
 // A column whose type NSPL lacks is carried from one file of Arrow or Parquet to another in a field that has its bytes: an
 // integer of its width, or else a text. Each row so brings its values along, whatever the graph drops, delays or merges.
+// Floats are carried too, because expressions see their NaN as null.
 
 // Carry finds the columns that have one such type in all inputs, if outputs of some formats can hold it.
 func (f *Inference) Carry(inputs []*Input, outputs []Format) {
@@ -66,7 +67,7 @@ func (in *Input) carries(column int) bool {
 		}
 	}
 	switch id := t.ID(); {
-	case in.batches.Int96[column], arrow.IsInteger(id), id == arrow.FLOAT32, id == arrow.FLOAT64, id == arrow.BOOL, id == arrow.STRING, id == arrow.LARGE_STRING:
+	case in.batches.Int96[column], arrow.IsInteger(id), id == arrow.BOOL, id == arrow.STRING, id == arrow.LARGE_STRING:
 		return false
 	}
 	return packable(t, in.options.Times.Zone != nil)
