@@ -91,9 +91,9 @@ func (f *Overflow) Class() Class {
 	return ClassRow
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *Overflow) Hint() string {
-	return ""
+	return "cast the operands to a wider type, as in sum(x AS I64) or sum(x AS F64)"
 }
 
 // Fields lists the non-sensitive subject fields.

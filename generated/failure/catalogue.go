@@ -4618,6 +4618,7 @@ func All() []Description {
 			Area:    "row",
 			Class:   ClassRow,
 			Code:    CodeOverflow,
+			Hint:    "cast the operands to a wider type, as in sum(x AS I64) or sum(x AS F64)",
 			Meaning: "An integer result does not fit its type.",
 			Message: "{Operation} overflows {Type}",
 			Name:    "Overflow",

@@ -2,7 +2,7 @@ area: row
 doc: Failures of single messages at run time. Their texts never hold a payload value.
 failures:
   - {name: DivisionByZero, code: division_by_zero, class: Row, message: "division by zero", doc: "An integer is divided by zero."}
-  - {name: Overflow, code: overflow, class: Row, message: "{Operation} overflows {Type}", doc: "An integer result does not fit its type.", fields: [{name: Operation, type: string}, {name: Type, type: string}]}
+  - {name: Overflow, code: overflow, class: Row, message: "{Operation} overflows {Type}", hint: "cast the operands to a wider type, as in sum(x AS I64) or sum(x AS F64)", doc: "An integer result does not fit its type.", fields: [{name: Operation, type: string}, {name: Type, type: string}]}
   - {name: CastFailed, code: cast_failed, class: Row, message: "cannot cast value to {Type}", doc: "A value has no counterpart in the target type.", fields: [{name: Type, type: string}]}
   - {name: InvalidArgument, code: invalid_argument, class: Row, message: "invalid argument of {Operation}: {Reason}", doc: "An operation is not defined for the value.", fields: [{name: Operation, type: string}, {name: Reason, type: string}]}
   - {name: Finalization, code: finalization, class: Row, message: "required fields are null: {Names}", doc: "A required output field ended up null.", fields: [{name: Names, type: "[]string", doc: "The offending `output.<field>` paths."}]}

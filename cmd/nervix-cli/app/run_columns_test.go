@@ -105,6 +105,23 @@ func TestColumnsKeepTypesThatNSPLLacks(t *testing.T) {
 	require.Equal(t, "float64 struct date32 ", types("a.parquet", "b.arrow", "--fields", "price,place,day"))
 }
 
+func TestACopyKeepsNaN(t *testing.T) {
+	d := newDesk(t, nil)
+	writeTyped(t, "a", typedColumn{"x", arrow.PrimitiveTypes.Float64, `["NaN",null,1.5,-1]`}, typedColumn{"y", arrow.PrimitiveTypes.Float32, `[null,"NaN",2,3]`})
+	d.gives("", "", "a.parquet", "--where", "coalesce(x, 1) > 0", "--out", "b.parquet")
+	copied := d.batch("b.parquet")
+	require.Equal(t, "[NaN (null) 1.5]", copied.Column(0).(*array.Float64).String())
+	require.Equal(t, "[(null) NaN 2]", copied.Column(1).(*array.Float32).String())
+}
+
+func TestASumThatOverflowsItsColumnShowsTheWayOut(t *testing.T) {
+	d := newDesk(t, nil)
+	writeTyped(t, "a", typedColumn{"x", arrow.PrimitiveTypes.Int16, "[30000,30000,20000,20000]"})
+	_, errs := d.ends(1, "", "run", "a.parquet", "--by", "x", "--set", "s = sum(x)")
+	require.Equal(t, 1, strings.Count(errs, "sum(x AS I64)"), errs)
+	d.gives(`{"s":100000}`, "", "a.parquet", "--set", "s = sum(x AS I64)")
+}
+
 func TestParquetOfOlderAndNewerWriters(t *testing.T) {
 	d, as, is := newDesk(t, nil), schema.ConvertedTypes, parquet.Repetitions
 	group := func(name string, repetition parquet.Repetition, of schema.ConvertedType, fields ...schema.Node) *schema.GroupNode {

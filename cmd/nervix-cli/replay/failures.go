@@ -48,6 +48,11 @@ func (r *running) tell(event report.Event) {
 		f.In = cmp.Or(r.plan.graph.unnamed, f.In)
 		r.Failed(f)
 	}
+	// A file of Arrow or Parquet has chosen the narrow type, so the user does not expect it.
+	if failure.Code(event.Code) == failure.CodeOverflow && !r.overflowed {
+		r.overflowed = true
+		r.Remark(new(failure.Overflow).Hint())
+	}
 }
 
 // reader follows the records of one feed. While they all fail for one reason, it tells only the first, and holds back the

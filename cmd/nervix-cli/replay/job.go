@@ -68,6 +68,8 @@ type running struct {
 	readers []*reader
 	// written counts the rows of a graph that ends with its first ones.
 	written uint64
+	// overflowed tells that the way out of an overflow has been shown.
+	overflowed bool
 	// ends release what the feeds hold.
 	ends []func()
 	// unwritten counts the rows of the ends that no output names, by their labels.
