@@ -57,6 +57,9 @@
 //     mini-batches of a second for the totals. flink.go has the settings. With RocksDB and incremental checkpoints, the job
 //     latest, whose state is the largest, took more than twice the CPU time.
 //
+// The last two columns compare the sizes. A server's buffers are not full after the smaller one, so its memory differs by up to
+// 1.9 times without any growth of state. -alone -sales 25000000 compares two sizes that fill most of them, and needs 10 GB.
+//
 // # Nexmark
 //
 // The rows nexmark/q00 and so on (nexmark.go) give the same files of events to nervix-cli run and to DuckDB. The command
