@@ -48,7 +48,7 @@ func (r *running) tell(event report.Event) {
 		f.In = cmp.Or(r.plan.graph.unnamed, f.In)
 		r.Failed(f)
 	}
-	// A file of Arrow or Parquet has chosen the narrow type, so the user does not expect it.
+	// The user may not know that a column is narrow, because a file of Arrow or Parquet sets its type.
 	if failure.Code(event.Code) == failure.CodeOverflow && !r.overflowed {
 		r.overflowed = true
 		r.Remark(new(failure.Overflow).Hint())

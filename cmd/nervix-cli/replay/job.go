@@ -68,7 +68,7 @@ type running struct {
 	readers []*reader
 	// written counts the rows of a graph that ends with its first ones.
 	written uint64
-	// overflowed tells that the way out of an overflow has been shown.
+	// overflowed tells that the hint for an overflow has been printed.
 	overflowed bool
 	// ends release what the feeds hold.
 	ends []func()
