@@ -12,6 +12,7 @@ var releases = [...]string{
 	"65f4ef5864b516f74a9a8fa3e17a4937ce8d3e5df27b08b923d7b67ff946c5f9",
 	"755de39c161ec72b559bd7e4ed46327eb3fe4f04e020a5a573b43a61fcd94e88",
 	"d33c4be96ef7b8f7e5e658b87a953b0f6dd0f017a3fc36fad573f1e4664df3bb",
+	"dbe2fbfdd21be29c29afa1a705534c305c40f834ed6f53405c1ec7d40d8c5464",
 }
 
 // Readable tells whether this package reads what was stored under a fingerprint: its own, or that

@@ -15,6 +15,7 @@ var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",
 	"1e67b57132d4b2cab3128373537b3e65bf90cbe974e550a0b8b90c091057c7c6",
 	"3451c421ecd817d9a22cc3d45570888150a43c5dd6274cf78a908e297e0d1b78",
+	"fbd7a1f82cf9745a23eccf9b1dcfadcef3ee9367eead23d772bc95cb45a6399e",
 }
 
 // Readable tells whether this package reads what was stored under a fingerprint: its own, or that
