@@ -34,7 +34,7 @@ func releasedPrograms(t *testing.T) (directory string, number int) {
 
 // TestRollingUpgrade replaces the nodes of a released cluster one by one. In each mixture each build leads in turn,
 // and rows, drains and a STOP cross all three nodes. One domain takes rows and one window stays open all the while,
-// also when the release of the cluster is raised. Another domain stays stopped, with a row that START RESUME keeps in the end.
+// also when the release of the cluster is raised. Another domain is stopped, with a row that START RESUME keeps as soon as the cluster has that statement.
 func TestRollingUpgrade(t *testing.T) {
 	released, release := releasedPrograms(t)
 	config := lasting
@@ -60,7 +60,7 @@ func TestRollingUpgrade(t *testing.T) {
 	resting.run("CREATE DOMAIN resting;", restingGraph, "START;")
 	resting.posts(c.Nodes[0], "/resting", string(oneRow(7)), http.StatusOK)
 	resting.run("STOP;")
-	resting.cannotResume()
+	resting.triesToResume(release)
 	load := c.in(t, "through").startLine(acked, c.Nodes[0], c.Nodes[1], c.Nodes[2]).startRows(c.Nodes, c.Nodes)
 
 	// A leader that stops hands over to the first of the others, so the first two nodes must differ in each mixture.
@@ -73,9 +73,9 @@ func TestRollingUpgrade(t *testing.T) {
 			warned := strings.Contains(strings.Join(c.status(n).Sections["warnings"], "\n"), "are upgraded or dropped: ")
 			require.Equal(t, release < state.ReleaseOfBuild, warned)
 			c.part(fmt.Sprintf("new%d_%s", upgraded+1, leading(c.settle())), alterationsLoseNoRow)
-			resting.cannotResume()
+			resting.triesToResume(release)
 			c.electOtherBuild()
-			resting.cannotResume()
+			resting.triesToResume(release)
 			load.flows()
 			c.part(fmt.Sprintf("new%d_%s", upgraded+1, leading(c.settle())), alterationsLoseNoRow)
 		}
@@ -85,9 +85,7 @@ func TestRollingUpgrade(t *testing.T) {
 	for _, n := range c.Nodes {
 		c.showsRelease(n, state.ReleaseOfBuild)
 	}
-	output, err := resting.applyKeepingState()
-	require.NoError(t, err, output)
-	require.Contains(t, strings.Join(resting.run("SHOW RELAY latest MATERIALIZED STATE;"), "\n"), `{"id":7}`)
+	resting.resumes()
 	resting.posts(c.Nodes[0], "/resting", string(oneRow(8)), http.StatusOK)
 	var replicated []string
 	c.shows(c.Nodes[1], "a replica of the window", func(s localcluster.Status) bool {
@@ -158,9 +156,23 @@ func (c *running) applyKeepingState() (string, error) {
 	return string(output), err
 }
 
-// cannotResume expects that START RESUME is refused, and that apply does not empty the relay instead.
-func (c *running) cannotResume() {
+// resumes starts the domain, and expects that the relay has kept its row.
+func (c *running) resumes() {
 	c.t.Helper()
+	output, err := c.applyKeepingState()
+	require.NoError(c.t, err, output)
+	require.Contains(c.t, strings.Join(c.run("SHOW RELAY latest MATERIALIZED STATE;"), "\n"), `{"id":7}`)
+}
+
+// triesToResume leaves the domain stopped. From release 4 on, START RESUME must work in every mixture of builds.
+// An earlier cluster must refuse the statement, and apply must not empty the relay instead.
+func (c *running) triesToResume(release int) {
+	c.t.Helper()
+	if release >= 4 {
+		c.resumes()
+		c.run("STOP;")
+		return
+	}
 	code := failure.CodeSyntax
 	if c.settle().Binaries == binaries {
 		code = failure.CodeReleasePending
