@@ -2,7 +2,7 @@
 #
 # tier      test: `make test`, which .ci/run calls too. ci: every run of .ci/run. full: `make full`. own: only when asked for.
 # when      .ci/run also runs this part of `make full` if a file below one of these paths has changed; "." means always.
-#           Files that only describe, which are *.md and doc.go, do not count.
+#           Files that only describe, which are *.md and doc.go, do not count. `make gates` fails for a path that does not exist.
 # sample    variables of make by which .ci/run shortens this part of `make full`.
 # lane      The lanes "waiting" and "computing" run beside each other, after the parts that have no lane.
 # debian    packages that .ci/run and `make full` install first.
@@ -56,7 +56,8 @@
 
 - target: simulation
   tier: full
-  when: [controlplane/cluster, controlplane/consensus, controlplane/rollout, runtime/forward, runtime/replica, tools/test/simulation]
+  when: [controlplane/cluster, controlplane/consensus, controlplane/rollout, runtime/forward, runtime/replica, tools/test/simulation,
+    runtime/node, runtime/watermark, runtime/execution/holdings, runtime/execution/remote_watermarks.go, runtime/store/nodestate]
   sample: SAMPLE=3
   lane: computing
 - target: race
@@ -146,7 +147,8 @@
       run: ^TestNodeTestsOfONNX$
 - target: duckdb
   tier: full
-  when: [tools/test/duckdb, runtime/node/window, runtime/node/join, runtime/node/table, tools/bench/peers/nexmark]
+  when: [tools/test/duckdb, tools/bench/peers/nexmark,
+    runtime/node, runtime/watermark, runtime/execution/holdings, runtime/execution/remote_watermarks.go, runtime/store/nodestate]
   lane: computing
   debian: [postgresql]
   tests:
@@ -170,7 +172,7 @@
       run: ^Test(AgainstMongoDB|MongoDB)$|Conforms/MONGODB
 - target: rabbitmq
   tier: full
-  when: [runtime/connector/rabbitmq]
+  when: [runtime/connector/rabbitmq, runtime/connector/pushed]
   lane: waiting
   tests:
     - packages: [./runtime/connector/rabbitmq, ./runtime/connector/connectortest, ./tools/test/scenario]
@@ -184,7 +186,7 @@
       run: ^TestLibrdkafka$
 - target: sqs
   tier: full
-  when: [runtime/connector/sqs]
+  when: [runtime/connector/sqs, runtime/connector/pushed]
   lane: waiting
 - target: clickhouse
   tier: full

@@ -177,7 +177,9 @@ func (t *tiers) check(root string) error {
 		}
 		for _, folder := range p.When {
 			_, err := os.Stat(filepath.Join(root, folder))
-			faults = append(faults, err)
+			if err != nil {
+				fault("no change can call for %s through %s: %w", p.Target, folder, err)
+			}
 		}
 		for _, e := range p.Tests {
 			_, _, err := t.selection(e)

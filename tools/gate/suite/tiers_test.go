@@ -18,6 +18,32 @@ func TestEveryTestBelongsToATarget(t *testing.T) {
 	require.NoError(t, tiers.check(repository))
 }
 
+func TestSharedCodeCallsForThePartsThatTestIt(t *testing.T) {
+	tiers, err := loadTiers(repository)
+	require.NoError(t, err)
+	for folder, targets := range map[string][]string{
+		"runtime/node":               {"simulation", "duckdb"},
+		"runtime/watermark":          {"simulation", "duckdb"},
+		"runtime/execution/holdings": {"simulation", "duckdb"},
+		"runtime/store/nodestate":    {"simulation", "duckdb"},
+		"runtime/connector/pushed":   {"rabbitmq", "sqs"},
+	} {
+		var called []string
+		for _, p := range tiers.parts {
+			if p.calledFor([]string{folder + "/any.go"}) {
+				called = append(called, p.Target)
+			}
+		}
+		require.Subset(t, called, targets, folder)
+	}
+}
+
+func TestAPathThatHasMovedIsFound(t *testing.T) {
+	tiers, root := sample(t)
+	require.NoError(t, os.Rename(filepath.Join(root, "a/b"), filepath.Join(root, "a/moved")))
+	require.ErrorContains(t, tiers.check(root), "no change can call for server through a/b")
+}
+
 const sampleTiers = `
 - {target: test, tier: test, tests: [{packages: [./a/...]}]}
 - {target: server, tier: full, when: [a/b], sample: FEW=1, lane: waiting, debian: [redis], tests: [{packages: [./a/b], run: ^TestServer$|Fast/one}]}
@@ -81,14 +107,22 @@ func TestThePlanFollowsTheChangeAndNamesWhatItLeavesOut(t *testing.T) {
 	require.Equal(t, "waiting server\nleft soak\ndebian redis", plan("full"))
 }
 
-func TestTheChangeIsTheBranchOrTheLatestSeries(t *testing.T) {
-	root := t.TempDir()
+// newRepository returns an empty repository, and a function that runs git there.
+func newRepository(t *testing.T) (root string, git func(...string) string) {
+	root = t.TempDir()
 	t.Setenv("CI_BASE", "")
 	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
-	git := func(arguments ...string) {
+	git = func(arguments ...string) string {
 		said, err := exec.Command("git", append([]string{"-C", root, "-c", "user.name=test", "-c", "user.email=test@example.com"}, arguments...)...).CombinedOutput()
 		require.NoError(t, err, "%s", said)
+		return strings.TrimSpace(string(said))
 	}
+	git("init")
+	return root, git
+}
+
+func TestTheChangeIsTheBranchOrTheLatestSeries(t *testing.T) {
+	root, git := newRepository(t)
 	commit := func(name, hour string) {
 		t.Setenv("GIT_COMMITTER_DATE", "2026-01-01T"+hour+":00:00Z")
 		write(t, root, name, name)
@@ -100,7 +134,6 @@ func TestTheChangeIsTheBranchOrTheLatestSeries(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, want, strings.TrimSpace(strings.Join(changed, " ")))
 	}
-	git("init")
 	commit("a", "01")
 	changes("a")
 	commit("b", "10")
