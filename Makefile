@@ -72,7 +72,7 @@ JOBS ?= $(shell expr $$(getconf _NPROCESSORS_ONLN) + 1)
 test: build ## Test every package of the product that needs no other system, or PACKAGES; THOROUGH=1 runs all cases of each test
 	RAPID_CHECKS=$(if $(THOROUGH),100,15) $(if $(PACKAGES),$(TEST) $(PACKAGES),$(PART)) -p=$(JOBS) $(if $(THOROUGH),-count=1)
 
-full: ## Install and run what .ci/run leaves out, except for soaks and long series of kills
+full: ## Install and run what .ci/run leaves out, except for soaks and long series of kills; RESUME=1 skips the parts that have passed
 	./.ci/run full
 
 plan: ## Print the targets that .ci/run would run for this change, or with TIER=full those of `make full`
