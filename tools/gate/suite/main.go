@@ -26,8 +26,11 @@ func main() {
 }
 
 func run(arguments []string) error {
+	if slices.Equal(arguments, []string{"assignments"}) {
+		return checkAssignments(".")
+	}
 	if len(arguments) < 2 {
-		return errors.New("usage: suite test|affected PATTERN... | suite part TARGET | suite plan ci|full")
+		return errors.New("usage: suite test|affected PATTERN... | suite part TARGET | suite plan ci|full | suite assignments")
 	}
 	var flags, operands []string
 	for _, argument := range arguments[1:] {

@@ -52,22 +52,30 @@ func (p part) calledFor(changed []string) bool {
 // seriesSeconds is how far back the commits of one series reach, where nothing tells at which commit a change began.
 const seriesSeconds = 4 * 60 * 60
 
-// changedFiles lists the files that differ from $CI_BASE, or else from the point where the branch left origin/main.
-// On origin/main itself the change is the latest series of commits. Without that history every file counts as changed.
-func changedFiles(root string) ([]string, error) {
-	git := func(arguments ...string) string {
-		text, _ := output(root, "git", arguments...) // An answer that git cannot give is empty.
-		return strings.TrimSpace(text)
-	}
+// ask returns an answer of git, which is empty if git cannot give it.
+func ask(root string, arguments ...string) string {
+	text, _ := output(root, "git", arguments...)
+	return strings.TrimSpace(text)
+}
+
+// changeBase returns the commit before the change: $CI_BASE, or else the point where the branch left origin/main.
+// On origin/main itself the change is the latest series of commits. Without that history the result is empty.
+func changeBase(root string) string {
 	base := os.Getenv("CI_BASE")
-	if base == "" && git("for-each-ref", "refs/remotes/origin/main") != "" {
-		base = git("merge-base", "HEAD", "origin/main")
+	if base == "" && ask(root, "for-each-ref", "refs/remotes/origin/main") != "" {
+		base = ask(root, "merge-base", "HEAD", "origin/main")
 	}
-	if base == "" || base == git("rev-parse", "HEAD") {
+	if base == "" || base == ask(root, "rev-parse", "HEAD") {
 		var latest int64
-		_, _ = fmt.Sscan(git("log", "-1", "--format=%ct"), &latest) // Without a commit the next command finds none either.
-		base = git("rev-list", "-1", "--first-parent", fmt.Sprintf("--before=@%d", latest-seriesSeconds), "HEAD")
+		_, _ = fmt.Sscan(ask(root, "log", "-1", "--format=%ct"), &latest) // Without a commit the next command finds none either.
+		base = ask(root, "rev-list", "-1", "--first-parent", fmt.Sprintf("--before=@%d", latest-seriesSeconds), "HEAD")
 	}
+	return base
+}
+
+// changedFiles lists the files that differ from changeBase. Without a base every file counts as changed.
+func changedFiles(root string) ([]string, error) {
+	base := changeBase(root)
 	arguments := []string{"ls-files"}
 	if base != "" {
 		arguments = []string{"diff", "--name-only", "--no-renames", base, "--"}
