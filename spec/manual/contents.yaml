@@ -23,4 +23,4 @@ groups:
     pages: [operating, traffic, store, connections, access, cluster, machines, backup, kubernetes, upgrading, benchmarks]
 
 # The pages for developers have an index of their own.
-developers: [architecture, development, guest-interface]
+developers: [architecture, decisions, development, guest-interface]

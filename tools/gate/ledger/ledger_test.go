@@ -46,9 +46,9 @@ func TestLedgersAreTrue(t *testing.T) {
 		t.Logf("%s: %d rows, %d shown, %d replaced, %d open for one node, %d open for several",
 			path, len(rows), count[Shown], count[Replaced], open[One], open[Several])
 	})
-	architecture, err := fs.ReadFile(root, "spec/manual/architecture.md")
+	decisions, err := fs.ReadFile(root, "spec/manual/decisions.md")
 	require.NoError(t, err)
-	require.Empty(t, Mismatches(all, string(architecture)))
+	require.Empty(t, Mismatches(all, string(decisions)))
 }
 
 func TestCitedRequirementsExist(t *testing.T) {

@@ -15,7 +15,7 @@ var severalNodes = regexp.MustCompile(`(?i)\b(followers?|peers?|replicas?|voters
 var (
 	issueNumber = regexp.MustCompile(`(?i)\bissues? \d|#\d`)
 	replacedBy  = regexp.MustCompile(`Replaced by (\S+)\.`)
-	departures  = regexp.MustCompile(`(?s)\n## Departures from the specification\n.*?\n## `)
+	departures  = regexp.MustCompile(`(?s)\n## Departures from the specification\n.*?(\n## |$)`)
 )
 
 // Faults returns the rules that a row breaks.
@@ -44,9 +44,9 @@ func (r Row) Faults(tests map[string]Test) []string {
 	return faults
 }
 
-// Mismatches returns the rules that rows break together, or with the table of departures on the page of the architecture.
-func Mismatches(rows []Row, architecture string) (faults []string) {
-	listed := requirementID.FindAllString(departures.FindString(architecture), -1)
+// Mismatches returns the rules that rows break together, or with the table of departures on the page of the decisions.
+func Mismatches(rows []Row, decisions string) (faults []string) {
+	listed := requirementID.FindAllString(departures.FindString(decisions), -1)
 	shown, worded := map[string]bool{}, map[string]string{}
 	for _, r := range rows {
 		shown[r.ID] = r.Status == Shown
