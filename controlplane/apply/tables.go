@@ -10,7 +10,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/revision"
-	"nervix/runtime/lookup"
+	"nervix/runtime/hashmap"
 )
 
 // uploaded finds the directories of a file by the versions that they have on the server. It implements content.Library.
@@ -36,7 +36,7 @@ func tableWarnings(present, target *registry.Graph, m model.Model, files uploade
 	if after == nil || before.Equal(after) || !slices.ContainsFunc(after.Schemas[0].Fields, func(f revision.Field) bool { return f.Nullable }) {
 		return nil
 	}
-	table, err := lookup.Load(after, &after.HashMaps[0], files)
+	table, err := hashmap.Load(after, &after.HashMaps[0], files)
 	if err != nil {
 		return nil
 	}

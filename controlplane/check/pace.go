@@ -38,7 +38,7 @@ func PaceWarnings(graph *registry.Graph, m *model.Ingestor) (warnings []error) {
 	for _, emitter := range awaitedEmitters(graph, m.ModelKey(), map[model.Key]bool{}) {
 		commit, narrow := commitOf(emitter.Sink), &failure.NarrowSource{Mode: mode, Emitter: emitter.Name, Place: place}
 		switch {
-		case commit != nil && most < ack.ElasticWindow:
+		case commit != nil && most < ack.ElasticMax:
 			narrow.Unit = "commit"
 		case commit == nil && most < fewRows && (connector.UseSink(emitter.Sink).Columns != nil || writesOnce(emitter.Sink)) && !inBatches(m.Source):
 			narrow.Unit = "transaction"

@@ -6,12 +6,12 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/grammar/near"
-	"nervix/runtime/lookup"
+	"nervix/runtime/hashmap"
 	"nervix/runtime/text/csv"
 )
 
 // TableWarnings returns the warnings about the content of a hash map. They need its file, so they are not among those of a script.
-func TableWarnings(m *revision.HashMap, table *lookup.Table) (warnings []*failure.UnfilledField) {
+func TableWarnings(m *revision.HashMap, table *hashmap.Table) (warnings []*failure.UnfilledField) {
 	unfilled := table.Unfilled()
 	plain := make([]string, len(unfilled.Unread))
 	for i, name := range unfilled.Unread {

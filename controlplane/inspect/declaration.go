@@ -19,8 +19,8 @@ func (d *description) hashMap(m *model.HashMap) {
 	// Every live node holds the table; the one that answers is shown.
 	owner, entries := "-", "-"
 	local, _ := d.local()
-	if s := d.subject.Snapshot; s != nil && s.Lookups[m.Name] != nil {
-		owner, entries = s.Host, fmt.Sprint(s.Lookups[m.Name].Table.Entries())
+	if s := d.subject.Snapshot; s != nil && s.HashMaps[m.Name] != nil {
+		owner, entries = s.Host, fmt.Sprint(s.HashMaps[m.Name].Table.Entries())
 	}
 	d.line("owner", owner)
 	d.line("replicas", "-")

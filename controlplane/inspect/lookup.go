@@ -21,12 +21,12 @@ func (s *Subject) Lookup(what *statement.Lookup) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.Snapshot == nil || s.Snapshot.Lookups[what.HashMap] == nil {
+	if s.Snapshot == nil || s.Snapshot.HashMaps[what.HashMap] == nil {
 		return nil, new(failure.BuildFailed{Domain: s.Graph.Domain()}).WithCause(s.Absent)
 	}
 	record := s.Snapshot.Lookup(what.HashMap, text)
 	if record == nil {
-		if s.Snapshot.Lookups[what.HashMap].Table.Key().Sensitive {
+		if s.Snapshot.HashMaps[what.HashMap].Table.Key().Sensitive {
 			text = "***"
 		}
 		return nil, &failure.UnknownLookupKey{HashMap: what.HashMap, Key: text, Place: failure.AtPath("key")}

@@ -9,7 +9,7 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
-	"nervix/runtime/lookup"
+	"nervix/runtime/hashmap"
 	"nervix/runtime/program"
 )
 
@@ -36,7 +36,7 @@ func (c *compiler) tables() {
 		file := filepath.Join(place, c.HashMaps[i].Path)
 		require.NoError(c.t, os.MkdirAll(filepath.Dir(file), 0o700))
 		require.NoError(c.t, os.WriteFile(file, nil, 0o600))
-		table, err := lookup.Load(c.ExecutionRevision, &c.HashMaps[i], content(place))
+		table, err := hashmap.Load(c.ExecutionRevision, &c.HashMaps[i], content(place))
 		require.NoError(c.t, err)
 		c.library.HashMaps = append(c.library.HashMaps, program.HashMap{Table: table})
 	}

@@ -23,7 +23,7 @@ import (
 	"nervix/generated/record"
 	"nervix/generated/revision"
 	"nervix/grammar"
-	"nervix/runtime/lookup"
+	"nervix/runtime/hashmap"
 	"nervix/runtime/program"
 )
 
@@ -369,9 +369,9 @@ CREATE HASH MAP known KEY b FROM RESOURCE m VERSION 3 PATH 'a' DECODE USING c;`)
 	require.Len(t, alone.HashMaps, 1)
 	planned, err := planner.Plan(schedule(t, graph, record.DomainStatusStopped), 7, nil)
 	require.NoError(t, err)
-	inside, err := lookup.Identity(planned, &planned.HashMaps[0])
+	inside, err := hashmap.Identity(planned, &planned.HashMaps[0])
 	require.NoError(t, err)
-	outside, err := lookup.Identity(alone, &alone.HashMaps[0])
+	outside, err := hashmap.Identity(alone, &alone.HashMaps[0])
 	require.NoError(t, err)
 	require.Equal(t, inside, outside)
 	require.Nil(t, planner.HashMap(graph, "other"))

@@ -47,8 +47,8 @@ type Root struct {
 
 	failed atomic.Bool // some record has failed, so that errors is worth a look
 
-	// window counts the attempt with its weight; nil for none. hurried is set under the lock.
-	window  *Window
+	// limit counts the attempt with its weight; nil for none. hurried is set under the lock.
+	limit   *Limit
 	weight  int64
 	hurried atomic.Bool
 
@@ -251,8 +251,8 @@ func (r *Root) fail(i int, err error) bool {
 }
 
 func (r *Root) finish() {
-	if r.window != nil {
-		r.window.remove(r)
+	if r.limit != nil {
+		r.limit.remove(r)
 	}
 	if r.tracker != nil && r.Failed() && !r.counter {
 		r.tracker.failures.Add(1)

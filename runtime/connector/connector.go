@@ -161,8 +161,8 @@ type SourceConfig struct {
 	Backlog *Backlog
 	// Progress is told what the source still has to read; it may be nil.
 	Progress *watermark.Source
-	// Window tells whether outcomes wait for clocks, and hurries them; it may be nil.
-	Window *ack.Window
+	// Limit tells whether outcomes wait for clocks, and hurries them; it may be nil.
+	Limit *ack.Limit
 	// Holding counts what the client library holds.
 	Holding Holding
 	// Ownership is nil where no other node can take the ingestor over.

@@ -19,12 +19,12 @@
 //   - Package remote has the one Address, Dial and HTTPClient, and package clienttls their TLS. Backoff spaces retries.
 //   - HostIdentity is the only way to the credentials of the host. Package amazon has the logins of that cloud.
 //   - Status reports the connection of a source.
-//   - A source that can see its backlog reports it through Survey and Lap of its Progress, while that is Watched. Any other
+//   - A source that can see its backlog reports it through CheckBacklog and Lap of its Progress, while that is Watched. Any other
 //     counts as caught up whenever it is connected, so that a join does not wait for its records.
 //   - Notices takes the gaps that a source learns of, and warnings about a connection that works.
 //   - Sessions remembers what a source has left at its system, so that a change can end it.
 //   - GroupBounds, AdmitSuspended and Settle serve a source whose system keeps the records.
-//   - Flights keep it reading while records wait for a commit, and hurry that commit when it can admit no more.
+//   - InFlight keep it reading while records wait for a commit, and hurry that commit when it can admit no more.
 //   - Holdback applies ON QUIESCE for a source whose system does not, and Backlog passes its rest to a successor.
 //   - Package pushed is the whole source of a system that pushes messages, but for its protocol.
 //   - Window bounds the unconfirmed records of a sink, and Chunk those of one request.

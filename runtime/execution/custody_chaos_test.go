@@ -128,7 +128,7 @@ func revive(t *testing.T, graph *revision.ExecutionRevision, records [3][]logRec
 	m.host.config.alarm, m.host.config.SaveInterval = nil, time.Second
 	m.host.config.Connectors["ENDPOINT"] = connector.System{OpenSource: func(_ context.Context, c connector.SourceConfig) (connector.Source, error) {
 		m.progress = c.Progress
-		m.survey()
+		m.checkBacklog()
 		return m.source, nil
 	}}
 	m.host.config.Connectors["NATS"] = connector.System{OpenSink: func(_ context.Context, c connector.SinkConfig) (connector.Sink, error) {
@@ -159,13 +159,13 @@ func (m *mortal) die() {
 	}
 }
 
-func (m *mortal) survey() (behind []int32) {
+func (m *mortal) checkBacklog() (behind []int32) {
 	for i := range m.logs {
 		if m.logs[i].Committed.Load() < int64(len(m.records[i])) {
 			behind = append(behind, int32(i))
 		}
 	}
-	m.progress.Survey()(behind)
+	m.progress.CheckBacklog()(behind)
 	return behind
 }
 
@@ -191,7 +191,7 @@ func (m *mortal) read(partition, most int) {
 		payloads.Records = append(payloads.Records, fmt.Appendf(nil, `{"tenant":%q,"amount":%d,"at":"%s"}`, row.tenant, row.amount, instant.Append(nil, row.at)))
 		payloads.Positions = append(payloads.Positions, connector.Position{Partition: row.partition, Offset: row.offset, Log: log})
 	}
-	if m.survey(); len(left) > 0 {
+	if m.checkBacklog(); len(left) > 0 {
 		attempt, err := m.admission().Admit(m.t.Context(), payloads)
 		require.NoError(m.t, err)
 		m.attempts[partition] = attempt.(*ack.Root)
@@ -269,7 +269,7 @@ func (m *mortal) finish() []string {
 			m.read(partition, 50)
 		}
 		time.Sleep(time.Second)
-		if next := m.successor(); next != m || m.survey() != nil && time.Since(time.Unix(0, bubbleStart)) < time.Hour {
+		if next := m.successor(); next != m || m.checkBacklog() != nil && time.Since(time.Unix(0, bubbleStart)) < time.Hour {
 			m, calm = next, 0
 		}
 	}

@@ -64,22 +64,22 @@ func (p *process) start() {
 	p.host.config.alarm = nil
 	p.host.config.Connectors["ENDPOINT"] = connector.System{OpenSource: func(_ context.Context, c connector.SourceConfig) (connector.Source, error) {
 		p.progress = c.Progress
-		p.survey()
+		p.checkBacklog()
 		return p.source, nil
 	}}
 	p.run(p.graph)
 	synctest.Wait()
-	p.survey()
+	p.checkBacklog()
 }
 
-func (p *process) survey() {
+func (p *process) checkBacklog() {
 	var behind []int32
 	for _, row := range p.backlog {
 		if row.offset >= p.logs[row.partition].Committed.Load() {
 			behind = append(behind, row.partition)
 		}
 	}
-	p.progress.Survey()(behind)
+	p.progress.CheckBacklog()(behind)
 }
 
 func (b *bench) admission() connector.Admission {
@@ -107,7 +107,7 @@ func (p *process) commit(rows ...logRecord) {
 		p.logs[row.partition].Committed.Store(row.offset + 1)
 		p.progress.Settle(row.partition)
 	}
-	p.survey()
+	p.checkBacklog()
 }
 
 // published returns what all processes have published, once the graph is calm.

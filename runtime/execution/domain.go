@@ -61,7 +61,7 @@ type Snapshot struct {
 	Revision *revision.ExecutionRevision
 	Relays   map[string]*relay.Relay
 	Branches map[string]*branch.Registry
-	Lookups  map[string]*operator.Lookup
+	HashMaps map[string]*operator.HashMap
 	// Tasks are all steps but relays, in the order of the revision.
 	Tasks []*node.Task
 	byID  steps
@@ -187,11 +187,11 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 		}
 	}
 	for i := range desired.HashMaps {
-		made, err := d.lookup(env, &desired.HashMaps[i], previous)
+		made, err := d.hashMap(env, &desired.HashMaps[i], previous)
 		if err != nil {
 			return nil, err
 		}
-		env.Lookups = append(env.Lookups, made)
+		env.HashMaps = append(env.HashMaps, made)
 	}
 	return env, nil
 }
@@ -203,7 +203,7 @@ func (d *Domain) publishSnapshot(env *operator.Environment) {
 	d.held.FollowOwners(env, d.layout.placed, d.layout.runs)
 	s := &Snapshot{
 		Host: env.Host, Revision: env.Revision, summaries: d.held.Summaries(), Relays: map[string]*relay.Relay{}, Branches: map[string]*branch.Registry{},
-		Lookups: map[string]*operator.Lookup{}, byID: maps.Clone(d.steps), Tasks: d.steps.tasks(env.Revision), env: env, layout: d.layout,
+		HashMaps: map[string]*operator.HashMap{}, byID: maps.Clone(d.steps), Tasks: d.steps.tasks(env.Revision), env: env, layout: d.layout,
 	}
 	for i := range env.Revision.Relays {
 		s.Relays[env.Revision.Relays[i].Name] = env.Relays[i]
@@ -212,7 +212,7 @@ func (d *Domain) publishSnapshot(env *operator.Environment) {
 		s.Branches[env.Revision.Branches[i].Name] = env.Branches[i]
 	}
 	for i := range env.Revision.HashMaps {
-		s.Lookups[env.Revision.HashMaps[i].Name] = env.Lookups[i]
+		s.HashMaps[env.Revision.HashMaps[i].Name] = env.HashMaps[i]
 	}
 	previous := cmp.Or(d.snapshot.Load(), &Snapshot{})
 	s.channels, s.remoteWatermarks = d.channelTasksOf(env, s.layout, previous.channels), s.followSources(previous.remoteWatermarks, d.noteReading)
@@ -272,15 +272,15 @@ func (d *Domain) keepAlive(ctx context.Context) {
 	}
 }
 
-// lookup returns the hash map of the previous snapshot when its table is still that of the plan, or a
+// hashMap returns the hash map of the previous snapshot when its table is still that of the plan, or a
 // new one.
-func (d *Domain) lookup(env *operator.Environment, plan *revision.HashMap, previous *Snapshot) (*operator.Lookup, error) {
+func (d *Domain) hashMap(env *operator.Environment, plan *revision.HashMap, previous *Snapshot) (*operator.HashMap, error) {
 	table, err := d.held.Table(env, plan)
 	if err != nil {
 		return nil, (&failure.BuildStep{Step: "resource", Subject: "hash map '" + plan.Name + "'"}).WithCause(err)
 	}
-	if previous.Lookups[plan.Name] != nil && previous.Lookups[plan.Name].Table == table {
-		return previous.Lookups[plan.Name], nil
+	if previous.HashMaps[plan.Name] != nil && previous.HashMaps[plan.Name].Table == table {
+		return previous.HashMaps[plan.Name], nil
 	}
-	return operator.NewLookup(env, plan.Name, table), nil
+	return operator.NewHashMap(env, plan.Name, table), nil
 }

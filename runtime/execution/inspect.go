@@ -155,7 +155,7 @@ func (s *Snapshot) State(relay string) (arrow.RecordBatch, []*branch.Key, error)
 // Lookup returns the record of a hash map for a canonical key, with sensitive columns masked; nil when
 // it has none, or when the hash map is not installed here.
 func (s *Snapshot) Lookup(name, key string) arrow.RecordBatch {
-	found := s.Lookups[name]
+	found := s.HashMaps[name]
 	if found == nil {
 		return nil
 	}

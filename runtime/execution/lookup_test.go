@@ -69,9 +69,9 @@ func TestHashMapsOutliveExecutions(t *testing.T) {
 	require.Empty(t, lookup("b"))
 	require.NoError(t, prepare(tabled(revision.BuildModeRunning, "one"), &revision.Lifecycle{Mode: revision.BuildModeRunning}))
 	require.Equal(t, "a <masked>", lookup("a"))
-	before := b.host.Domain("shop").Snapshot().Lookups["zones"]
+	before := b.host.Domain("shop").Snapshot().HashMaps["zones"]
 	require.NoError(t, prepare(tabled(revision.BuildModeRunning, "one"), &revision.Dynamic{}))
-	require.Same(t, before, b.host.Domain("shop").Snapshot().Lookups["zones"], "what it measured goes on")
+	require.Same(t, before, b.host.Domain("shop").Snapshot().HashMaps["zones"], "what it measured goes on")
 	require.Equal(t, 1, library.taken)
 	require.Len(t, b.measured("nervix_messages_total"), 1)
 

@@ -78,8 +78,8 @@ func (d *Domain) watch(previous, s *Snapshot) {
 			d.config.Metrics.Forget(prometheus.Labels{"domain": domain, "relay": name})
 		}
 	}
-	for name := range previous.Lookups {
-		if s.Lookups[name] == nil {
+	for name := range previous.HashMaps {
+		if s.HashMaps[name] == nil {
 			d.forgetNode(revision.Identity{Kind: revision.NodeKindLookup, Name: name})
 		}
 	}

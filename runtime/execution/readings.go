@@ -20,7 +20,7 @@ func (s *Snapshot) Readings() (list []message.NodeReading, _ error) {
 	for _, identity := range s.Steps() {
 		identities[identity] = true
 	}
-	for name := range s.Lookups {
+	for name := range s.HashMaps {
 		identities[revision.Identity{Kind: revision.NodeKindLookup, Name: name}] = true
 	}
 	for identity := range identities {

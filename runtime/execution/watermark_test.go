@@ -25,12 +25,12 @@ func yesterday(partition int32, offset, amount int64, minute time.Duration) logR
 	return logRecord{partition: partition, tenant: "a", offset: offset, amount: amount, at: bubbleStart + int64(minute*time.Minute-24*time.Hour)}
 }
 
-// All records are written at once, after a survey that found the topic empty and before the next.
+// All records are written at once, after a backlog check that found the topic empty and before the next.
 func TestFirstRecordsOfAnEmptyTopicAreNotLate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := startProcess(t, dated(alignedMinutes()), nil)
 		time.Sleep(1100 * time.Millisecond) // between two barriers
-		p.survey()
+		p.checkBacklog()
 		p.backlog = []logRecord{yesterday(0, 0, 1, 0), yesterday(0, 1, 2, 5), yesterday(1, 0, 4, 0)}
 		p.deliver(p.backlog[:2]...)
 		time.Sleep(20 * time.Millisecond)

@@ -237,7 +237,7 @@ func TestAlignedWindowsAgainstPlainRules(t *testing.T) {
 			}
 			for range width + lateness + 1 {
 				time.Sleep(time.Duration(tick))
-				p.survey()
+				p.checkBacklog()
 			}
 			time.Sleep(time.Second)
 			got, seen = p.published(), p.inspect()

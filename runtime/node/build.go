@@ -224,9 +224,9 @@ func nullableSchema(schema *revision.Schema) *revision.Schema {
 
 // library returns the hash maps and secrets of the domain, and headers where rows have them, to programs.
 func (b *Builder) library() program.Library {
-	made := program.Library{HashMaps: make([]program.HashMap, len(b.env.Lookups)), Headers: b.Headers, Caseless: b.Caseless}
+	made := program.Library{HashMaps: make([]program.HashMap, len(b.env.HashMaps)), Headers: b.Headers, Caseless: b.Caseless}
 	made.Secret = func(name string) (string, error) { return b.env.Secrets.Read(b.env.Revision.Domain, name) }
-	for i, l := range b.env.Lookups {
+	for i, l := range b.env.HashMaps {
 		made.HashMaps[i] = program.HashMap{Table: l.Table, Count: l.Count}
 	}
 	return made

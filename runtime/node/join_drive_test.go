@@ -33,19 +33,19 @@ type givenSides struct {
 	operator.Sides
 	times           [2]operator.SideTime
 	dated           bool
-	wish            operator.Wish
+	waitingFor      operator.WaitingFor
 	latest, resumed map[int64]int64
 }
 
-func (s *givenSides) Deadline(wish *operator.Wish) (int64, bool) {
-	s.wish = *wish
+func (s *givenSides) Deadline(waitingFor *operator.WaitingFor) (int64, bool) {
+	s.waitingFor = *waitingFor
 	return 0, false
 }
 
-func (s *givenSides) Read(int64, *operator.Wish) [2]operator.SideTime { return s.times }
-func (s *givenSides) Dated(int) bool                                  { return s.dated }
-func (s *givenSides) Latest() map[int64]int64                         { return s.latest }
-func (s *givenSides) Resume(latest map[int64]int64)                   { s.resumed = latest }
+func (s *givenSides) Read(int64, *operator.WaitingFor) [2]operator.SideTime { return s.times }
+func (s *givenSides) Dated(int) bool                                        { return s.dated }
+func (s *givenSides) Latest() map[int64]int64                               { return s.latest }
+func (s *givenSides) Resume(latest map[int64]int64)                         { s.resumed = latest }
 
 // event is a row of either side. A key below 0 and an empty note are null.
 type event struct {
@@ -323,11 +323,11 @@ func (j *joining) stored() int {
 	return rows
 }
 
-// wish does what a restart has left, and returns what the join then waits for.
-func (j *joining) wish() operator.Wish {
+// waitingFor does what a restart has left, and returns what the join then waits for.
+func (j *joining) waitingFor() operator.WaitingFor {
 	j.task.tick(j.t.Context())
 	j.task.deadline()
-	return j.sides.wish
+	return j.sides.waitingFor
 }
 
 // numbered returns a batch without shares of events with the ids from the first one on. A function gives their keys and times.

@@ -29,9 +29,9 @@ func (s *sides) urgentDeadline(now int64) (int64, bool) {
 		return due, false
 	}
 	for i := range s.each {
-		wanted := s.wish.Time[i]
+		wanted := s.waitingFor.Time[i]
 		if wanted != forever && s.each[i].reached != watermark.None {
-			due = min(due, max(s.timingDue(i, s.wish), wanted, clock.Add(now, clock.Sub(now, max(wanted, s.lastRows))/8)))
+			due = min(due, max(s.timingDue(i, s.waitingFor), wanted, clock.Add(now, clock.Sub(now, max(wanted, s.lastRows))/8)))
 		}
 	}
 	return due, due != forever

@@ -42,10 +42,10 @@ func TestWithinSendsPairsAtOnceAndMissingRowsAtTheHorizon(t *testing.T) {
 		require.Equal(t, "1 12 (null), 1 13 (null)", rowsText(b))
 		require.Equal(t, []int64{100, 100}, b.Low, "a result has the time of its left row")
 	})
-	require.Equal(t, [2]int64{105, 105}, j.wish().Time)
+	require.Equal(t, [2]int64{105, 105}, j.waitingFor().Time)
 	require.Equal(t, int64(100), j.task.stateful.Earliest())
 	require.Empty(t, j.reach(watermark.None, 1000), "there is no horizon while a side has no time")
-	require.Equal(t, [2]int64{105, never}, j.wish().Time)
+	require.Equal(t, [2]int64{105, never}, j.waitingFor().Time)
 	require.Empty(t, j.reach(115, 1000))
 	require.Equal(t, 4, j.stored())
 	require.Equal(t, []string{"2 -"}, j.reach(116, 1000))
@@ -60,9 +60,9 @@ func TestAsofReleasesInOrderOfTimeAndKeepsOneVersionBeforeTheHorizon(t *testing.
 	j := newJoining(t, revision.Join{Match: asof, Lateness: 1, KeepsMissing: true})
 	j.feed(left, event{key: 1, id: 1, at: 30}, event{key: 1, id: 2, at: 20}, event{key: -1, id: 3, at: 25}, event{key: 1, id: 4, at: 9})
 	j.feed(right, event{key: 1, id: 11, at: 10}, event{key: 1, id: 12, at: 20}, event{key: 1, id: 13, at: 40}, event{key: 2, at: 5}, event{key: 2, at: 6, gone: true})
-	require.Equal(t, [2]int64{8, 8}, j.wish().Time)
+	require.Equal(t, [2]int64{8, 8}, j.waitingFor().Time)
 	require.Equal(t, []string{"4 -", "2 12", "3 -"}, j.reach(watermark.None, 31))
-	require.Equal(t, int64(32), j.wish().Time[right])
+	require.Equal(t, int64(32), j.waitingFor().Time[right])
 	require.Equal(t, 6, j.stored(), "every version is kept while the left side has no time")
 
 	j.feed(right, event{key: 1, id: 14, at: 25})
@@ -80,7 +80,7 @@ func TestLatestWaitsUntilItsTableHasCaughtUp(t *testing.T) {
 	j.feed(left, event{key: 1, id: 1, at: 9}, event{key: 2, id: 2, at: 3})
 	j.feed(right, event{key: 1, id: 11})
 	require.Empty(t, j.reach(1000, 1000))
-	require.Equal(t, [2]int64{91, 3}, [2]int64{j.wish().CaughtUp, j.task.stateful.Earliest()})
+	require.Equal(t, [2]int64{91, 3}, [2]int64{j.waitingFor().CaughtUp, j.task.stateful.Earliest()})
 	require.Equal(t, []string{"1 11", "2 -"}, j.catchUp())
 	j.clock.Time = 110
 	j.feed(left, event{key: 1, id: 3})
@@ -139,7 +139,7 @@ func TestExpiredVersionsAreRemoved(t *testing.T) {
 		j := newJoining(t, revision.Join{Match: match, TTL: 10})
 		j.feed(right, event{key: 1, id: 11, at: 100})
 		j.feed(left, event{key: 1, id: 1, at: 109}, event{key: 1, id: 2, at: 110})
-		require.Equal(t, int64(110), j.wish().Time[left])
+		require.Equal(t, int64(110), j.waitingFor().Time[left])
 		require.Empty(t, j.reach(500, 100))
 		require.Equal(t, 3, j.stored(), "a waiting row still needs it")
 		j.sides.times[right].Time = 500
@@ -233,9 +233,9 @@ func TestTheBufferOfAJoinLeavesOutItsNewestRows(t *testing.T) {
 	j.load(right, 1000, func(id int64) (key, at int64) { return id, 0 })
 	require.Equal(t, [3]int64{5000, 1000, 0}, [3]int64{j.standing().Limit, j.standing().Keys, j.standing().BufferBytes})
 	j.load(right, 60, func(id int64) (key, at int64) { return id, 1 })
-	require.Equal(t, []any{true, right}, []any{j.wish().Over, j.wish().Larger})
+	require.Equal(t, []any{true, right}, []any{j.waitingFor().Over, j.waitingFor().Larger})
 	j.load(left, 70, func(id int64) (key, at int64) { return id, 1 })
-	require.Equal(t, []any{true, left}, []any{j.wish().Over, j.wish().Larger})
+	require.Equal(t, []any{true, left}, []any{j.waitingFor().Over, j.waitingFor().Larger})
 	j.load(left, 1, func(int64) (key, at int64) { return 5000, 0 })
 	j.tick()
 	labels := metric.TargetLabels{Domain: "bench", TargetKind: "JOIN", Target: "joined"}
@@ -248,7 +248,7 @@ func TestTheBufferOfAJoinLeavesOutItsNewestRows(t *testing.T) {
 	require.Equal(t, []float64{71, float64(j.standing().BufferBytes), 0}, shown())
 	j.reach(2, 2)
 	require.Equal(t, []float64{0, 0, 1}, shown())
-	require.False(t, j.wish().Over)
+	require.False(t, j.waitingFor().Over)
 }
 
 func TestStoredRowsOfAJoinKeepTheirBranch(t *testing.T) {
@@ -280,7 +280,7 @@ func TestAJoinGoesOnWithOtherColumnsAndAfterAStartAt(t *testing.T) {
 	j.sides.latest, j.sides.times[left].Time, j.sides.times[right].Time = nil, watermark.None, watermark.None
 	j.restart()
 	require.Equal(t, []any{[2]int64{100, 100}, map[int64]int64{7: 90}}, []any{j.standing().Times, j.sides.resumed})
-	require.Equal(t, [2]int64{watermark.None, 10}, j.wish().Latest, "the left row is from the future")
+	require.Equal(t, [2]int64{watermark.None, 10}, j.waitingFor().Latest, "the left row is from the future")
 
 	j.task.work.Stop(ack.ErrStopped)
 	fields := j.env.Revision.Schemas[eventSchema].Fields
@@ -289,7 +289,7 @@ func TestAJoinGoesOnWithOtherColumnsAndAfterAStartAt(t *testing.T) {
 	j.env.Revision.Origin = &revision.SourceOrigin{Version: 2}
 	j.succeed(j.task.TakeState())
 	require.Equal(t, [2]int64{watermark.None, watermark.None}, j.standing().Times)
-	require.Equal(t, j.standing().Times, j.wish().Latest)
+	require.Equal(t, j.standing().Times, j.waitingFor().Latest)
 	require.Empty(t, j.sides.resumed)
 	require.Equal(t, []string{"1 11 kept"}, j.reach(0, 201))
 }
@@ -297,30 +297,30 @@ func TestAJoinGoesOnWithOtherColumnsAndAfterAStartAt(t *testing.T) {
 func TestFilesWaitWhileTheOtherSideOfAJoinReadsFiles(t *testing.T) {
 	j := newJoining(t, revision.Join{Match: within})
 	j.load(left, 10, func(id int64) (key, at int64) { return id, 0 })
-	require.False(t, j.wish().Ample)
+	require.False(t, j.waitingFor().Ample)
 	j.load(left, 100_000, func(id int64) (key, at int64) { return id, 0 })
-	require.True(t, j.wish().Ample)
+	require.True(t, j.waitingFor().Ample)
 
 	files, other := watermark.New(j.clock, true), watermark.New(j.clock, true)
 	files.List()
-	s, wish := newSides(j.task, &revision.Join{Match: within}, 1), operator.Wish{}
+	s, waitingFor := newSides(j.task, &revision.Join{Match: within}, 1), operator.WaitingFor{}
 	j.task.upstream.Store(&upstream{sources: []watermark.Progress{files}})
 	s.right.Store(&upstream{sources: []watermark.Progress{files, other}})
 	paused := func(after time.Duration, rights uint64) [2]bool {
-		wish.Rows[right] += rights
+		waitingFor.Rows[right] += rights
 		j.clock.Time += int64(after)
-		s.noteRows(j.clock.Time, &wish)
-		return [2]bool{s.pauses(left, &wish), s.pauses(right, &wish)}
+		s.noteRows(j.clock.Time, &waitingFor)
+		return [2]bool{s.pauses(left, &waitingFor), s.pauses(right, &waitingFor)}
 	}
-	wish.Ample = true
+	waitingFor.Ample = true
 	require.Zero(t, paused(0, 1), "one source has no files")
 	other.List()
 	require.Equal(t, [2]bool{left: true}, paused(usualProbe-1, 0))
-	wish.Over, wish.Larger = true, right
+	waitingFor.Over, waitingFor.Larger = true, right
 	require.Equal(t, [2]bool{right: true}, paused(0, 0), "a full buffer pauses only its larger side")
-	wish.Over = false
+	waitingFor.Over = false
 	require.Zero(t, paused(1, 0), "the right side has stopped")
-	wish.Ample = false
+	waitingFor.Ample = false
 	require.Zero(t, paused(0, 1))
 }
 

@@ -7,7 +7,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/codec/format"
-	"nervix/runtime/node/ask"
+	"nervix/runtime/node/lookup"
 	"nervix/runtime/node/operator"
 )
 
@@ -26,24 +26,24 @@ func (b *processorBuilder) VisitLookup(plan *revision.Lookup) operator.Transform
 	if b.Fault(err); plan.KeepsMissing {
 		routed.Right = nullableSchema(routed.Right)
 	}
-	made := ask.New(b.Host(), b, plan, decoder, b.Notices(), schemas, routed)
+	made := lookup.New(b.Host(), b, plan, decoder, b.Notices(), schemas, routed)
 	b.task.timed = made // like any flush, it goes on while the task is Frozen
 	return made
 }
 
-// Queued implements ask.Host.
+// Queued implements lookup.Host.
 func (h *Host) Queued() int { return h.task().Queued() }
 
-// Draining implements ask.Host.
+// Draining implements lookup.Host.
 func (h *Host) Draining() bool { return h.task().in(Draining | Unblocking | Retaining) }
 
-// BeforeWait implements ask.Host.
+// BeforeWait implements lookup.Host.
 func (h *Host) BeforeWait(ctx context.Context) {
 	h.task().flushRoutes(ctx)
 	h.Measure()
 }
 
-// Abandon implements ask.Host.
+// Abandon implements lookup.Host.
 func (h *Host) Abandon(ctx context.Context, b *batch.Batch) {
 	before := h.lost
 	if h.GiveUp(b, ack.ErrStopped); ctx.Err() == nil {

@@ -21,7 +21,7 @@ const (
 	mostAhead = int64(10 * time.Second)
 	// usualPatience stands for IDLE in a join that has none.
 	usualPatience = int64(10 * time.Second)
-	// forever is the time of what is not due, and of a wish for nothing.
+	// forever is the time of what is not due, and of a waitingFor for nothing.
 	forever = int64(math.MaxInt64)
 )
 
@@ -38,9 +38,9 @@ type sides struct {
 	each  [2]side
 	// latest is what Latest returns.
 	latest map[int64]int64
-	// wish is the last one, for a replay.
-	wish *operator.Wish
-	// rows are those of the last wish, and lastRows is when they were seen to grow.
+	// waitingFor is the last one, for a replay.
+	waitingFor *operator.WaitingFor
+	// rows are those of the last waitingFor, and lastRows is when they were seen to grow.
 	rows     [2]uint64
 	lastRows int64
 	// ended tells that a replay has no more input, and told that the join knows.
@@ -121,24 +121,24 @@ func (s *sides) timed(side int) bool {
 
 func (s *sides) span(wall time.Duration) int64 { return s.task.host.DomainTime(wall) }
 
-func (s *sides) Deadline(wish *operator.Wish) (int64, bool) {
-	s.wish = wish
+func (s *sides) Deadline(waitingFor *operator.WaitingFor) (int64, bool) {
+	s.waitingFor = waitingFor
 	if s.ended {
 		return math.MinInt64, !s.told
 	}
 	due := forever
 	for i := range s.each {
-		due = min(due, s.timingDue(i, wish), s.pausingDue(i, wish))
+		due = min(due, s.timingDue(i, waitingFor), s.pausingDue(i, waitingFor))
 	}
 	return due, due != forever
 }
 
 // timingDue returns when the barrier that tells the time of a side is to be read or sent.
-func (s *sides) timingDue(i int, wish *operator.Wish) int64 {
+func (s *sides) timingDue(i int, waitingFor *operator.WaitingFor) int64 {
 	at := &s.each[i]
-	last, wanted := &at.timing, wish.Time[i]
+	last, wanted := &at.timing, waitingFor.Time[i]
 	if !s.timed(i) {
-		wanted = wish.CaughtUp
+		wanted = waitingFor.CaughtUp
 	}
 	switch {
 	case !s.timed(i) && i == operator.Left:
@@ -147,14 +147,14 @@ func (s *sides) timingDue(i int, wish *operator.Wish) int64 {
 		return math.MinInt64
 	case last.barrier != nil:
 		return forever
-	case s.task.env.Replayed && (at.stirred || wish.Rows != at.rows) && clock.Sub(wanted, 1) <= s.task.clock.Now():
+	case s.task.env.Replayed && (at.stirred || waitingFor.Rows != at.rows) && clock.Sub(wanted, 1) <= s.task.clock.Now():
 		return math.MinInt64 // the clock may stand still
 	}
 	wait := s.span(usualProbe)
 	switch {
-	case wanted != forever && (!s.timed(i) || wish.Rows[i] != at.rows[i] || wish.Over):
+	case wanted != forever && (!s.timed(i) || waitingFor.Rows[i] != at.rows[i] || waitingFor.Over):
 		wait = s.span(briskProbe)
-	case wish.Rows == at.rows:
+	case waitingFor.Rows == at.rows:
 		wait = max(wait, min(clock.Sub(last.sent, s.lastRows)/4, s.span(longestProbe)))
 	}
 	due := clock.Add(last.sent, wait)
@@ -173,7 +173,7 @@ func (at *side) expected(time int64) int64 {
 }
 
 // pausingDue is timingDue for the other barrier. The first one ends the pauses of a predecessor.
-func (s *sides) pausingDue(i int, wish *operator.Wish) int64 {
+func (s *sides) pausingDue(i int, waitingFor *operator.WaitingFor) int64 {
 	at := &s.each[i]
 	switch last := &at.pausing; {
 	case s.task.env.Replayed || i == operator.Right && s.plan.Match == revision.JoinMatchLatest:
@@ -182,63 +182,63 @@ func (s *sides) pausingDue(i int, wish *operator.Wish) int64 {
 		return math.MinInt64
 	case last.barrier != nil:
 		return forever
-	case at.paused != s.pauses(i, wish):
+	case at.paused != s.pauses(i, waitingFor):
 		return last.rested
-	case wish.Over || at.paused:
+	case waitingFor.Over || at.paused:
 		return max(last.rested, clock.Add(last.sent, s.span(briskProbe)))
 	}
 	return forever
 }
 
-func (s *sides) pauses(i int, wish *operator.Wish) bool {
-	if wish.Over { // the other side must be free to run as far ahead as it takes to empty the buffer
-		return wish.Larger == i
+func (s *sides) pauses(i int, waitingFor *operator.WaitingFor) bool {
+	if waitingFor.Over { // the other side must be free to run as far ahead as it takes to empty the buffer
+		return waitingFor.Larger == i
 	}
 	return s.each[1-i].reading
 }
 
 // noteRows finds the sides that are reading a backlog of files. If the other side has files too, it loses nothing by waiting
 // for that, and its rows need not be stored and saved meanwhile.
-func (s *sides) noteRows(now int64, wish *operator.Wish) {
-	files := wish.Ample && s.from(operator.Left).files() && s.from(operator.Right).files()
+func (s *sides) noteRows(now int64, waitingFor *operator.WaitingFor) {
+	files := waitingFor.Ample && s.from(operator.Left).files() && s.from(operator.Right).files()
 	for i := range s.each {
 		at := &s.each[i]
-		if wish.Rows[i] != s.rows[i] {
+		if waitingFor.Rows[i] != s.rows[i] {
 			at.calm = clock.Add(now, s.span(usualProbe))
 		}
 		at.reading = files && now < at.calm
 	}
-	if wish.Rows != s.rows || s.lastRows == watermark.None {
-		s.rows, s.lastRows = wish.Rows, now
+	if waitingFor.Rows != s.rows || s.lastRows == watermark.None {
+		s.rows, s.lastRows = waitingFor.Rows, now
 	}
 }
 
-func (s *sides) Read(now int64, wish *operator.Wish) (times [2]operator.SideTime) {
+func (s *sides) Read(now int64, waitingFor *operator.WaitingFor) (times [2]operator.SideTime) {
 	if s.ended {
 		s.told = true
 		return [2]operator.SideTime{{Time: forever, CaughtUp: forever}, {Time: forever, CaughtUp: forever}}
 	}
-	s.noteRows(now, wish)
+	s.noteRows(now, waitingFor)
 	for i := range s.each {
 		at := &s.each[i]
 		b := s.take(&at.timing, i, now)
 		if b != nil {
-			s.accept(i, b, wish)
+			s.accept(i, b, waitingFor)
 		}
 		b = s.take(&at.pausing, i, now)
 		if b != nil {
-			at.follow(new(watermark.Side).Join(b.Side.Readings, s.question(i, &at.pausing, wish)), b)
+			at.follow(new(watermark.Side).Join(b.Side.Readings, s.question(i, &at.pausing, waitingFor)), b)
 		}
 	}
 	for i := range s.each {
 		at := &s.each[i]
-		if s.timingDue(i, wish) <= now {
-			at.rows, at.stirred = wish.Rows, false
-			s.send(&at.timing, i, now, wish, nil)
+		if s.timingDue(i, waitingFor) <= now {
+			at.rows, at.stirred = waitingFor.Rows, false
+			s.send(&at.timing, i, now, waitingFor, nil)
 		}
-		if s.pausingDue(i, wish) <= now {
-			at.paused = s.pauses(i, wish)
-			s.send(&at.pausing, i, now, wish, s.pause(at.paused))
+		if s.pausingDue(i, waitingFor) <= now {
+			at.paused = s.pauses(i, waitingFor)
+			s.send(&at.pausing, i, now, waitingFor, s.pause(at.paused))
 		}
 		times[i] = at.shown
 	}
@@ -255,7 +255,7 @@ func (s *sides) take(t *trip, i int, now int64) *barrier {
 	return b
 }
 
-func (s *sides) send(t *trip, i int, now int64, wish *operator.Wish, pause *message.SourcePause) {
+func (s *sides) send(t *trip, i int, now int64, waitingFor *operator.WaitingFor, pause *message.SourcePause) {
 	from := s.from(i)
 	probe := &message.SideProbe{Join: s.task.unit.Name, Side: uint8(i), Pause: pause}
 	for at, name := range from.names {
@@ -265,7 +265,7 @@ func (s *sides) send(t *trip, i int, now int64, wish *operator.Wish, pause *mess
 		}
 	}
 	b := &barrier{hops: from.hops, Barrier: message.Barrier{Aligned: s.timed(i), Mark: watermark.Any, Held: forever, Side: probe}}
-	*t = trip{barrier: b, from: from, sent: now, latest: wish.Latest[i]}
+	*t = trip{barrier: b, from: from, sent: now, latest: waitingFor.Latest[i]}
 	b.send()
 }
 
@@ -285,9 +285,9 @@ func (s *sides) pause(on bool) *message.SourcePause {
 }
 
 // question lets left sources idle only while the buffer is full, so that a silent left side does not stop the right one.
-func (s *sides) question(i int, t *trip, wish *operator.Wish) watermark.Question {
+func (s *sides) question(i int, t *trip, waitingFor *operator.WaitingFor) watermark.Question {
 	q := watermark.Question{Sent: t.sent, Idle: forever, Latest: t.latest, Patience: cmp.Or(s.plan.Idle, usualPatience)}
-	if s.plan.Match != revision.JoinMatchLatest && (i == operator.Right || wish.Over) {
+	if s.plan.Match != revision.JoinMatchLatest && (i == operator.Right || waitingFor.Over) {
 		q.Idle = s.plan.Idle
 	}
 	return q
@@ -309,9 +309,9 @@ func timeOf(mark int64, b *barrier) int64 {
 }
 
 // accept takes over what a barrier has shown that came behind the rows.
-func (s *sides) accept(i int, b *barrier, wish *operator.Wish) {
+func (s *sides) accept(i int, b *barrier, waitingFor *operator.WaitingFor) {
 	at := &s.each[i]
-	answer := at.marks.Join(b.Side.Readings, s.question(i, &at.timing, wish))
+	answer := at.marks.Join(b.Side.Readings, s.question(i, &at.timing, waitingFor))
 	if !s.timed(i) {
 		at.shown.Slowest = answer.Lagging
 		if answer.CaughtUp == watermark.None || b.Side.Behind {

@@ -78,7 +78,7 @@ type Task struct {
 	// positions is the memory of Rows.Positions; nil unless the transform reads them.
 	positions []ack.Position
 	// results knows the stored results that are on their way, if the task expects them to wait for a clock.
-	results ack.Window
+	results ack.Limit
 
 	// forSubscribers tells that the task carries rows to subscriptions, whose loss is not that of records.
 	forSubscribers bool

@@ -34,7 +34,7 @@ func (t *Task) redates() bool {
 }
 
 const (
-	// mostUntaken bounds the results that wait for a flush or a commit, as ack.Window weighs them.
+	// mostUntaken bounds the results that wait for a flush or a commit, as ack.Limit weighs them.
 	mostUntaken = 256 << 20
 	// longDelay is the wall time after which a delayed emission is told of, and longestTry the most between two tries.
 	longDelay, longestTry = time.Minute, time.Second

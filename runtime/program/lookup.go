@@ -9,12 +9,12 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/columnar"
-	"nervix/runtime/lookup"
+	"nervix/runtime/hashmap"
 )
 
 // HashMap is a lookup table as programs read it.
 type HashMap struct {
-	Table *lookup.Table
+	Table *hashmap.Table
 	// Count receives how many keys one execution looked up; it may be nil.
 	Count func(keys int)
 }

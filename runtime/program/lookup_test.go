@@ -15,7 +15,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/lookup"
+	"nervix/runtime/hashmap"
 )
 
 // directory is a library whose every version lies in one place.
@@ -24,7 +24,7 @@ type directory string
 func (d directory) Directory(string, revision.ResourceVersion) (string, error) { return string(d), nil }
 
 // tableOf loads records with a text key f0 and further fields through a jaq codec.
-func tableOf(t testing.TB, schema *revision.Schema, lines string) *lookup.Table {
+func tableOf(t testing.TB, schema *revision.Schema, lines string) *hashmap.Table {
 	t.Helper()
 	place, program := t.TempDir(), "."
 	require.NoError(t, os.WriteFile(filepath.Join(place, "records"), []byte(lines), 0o600))
@@ -32,7 +32,7 @@ func tableOf(t testing.TB, schema *revision.Schema, lines string) *lookup.Table 
 		Schemas: []revision.Schema{*schema}, HashMaps: []revision.HashMap{{Name: "known", Path: "records"}},
 		Codecs: []revision.Codec{{Name: "c", Wire: &revision.DocumentWire{Format: revision.DocumentFormatJson, Ingestion: &program}}},
 	}
-	table, err := lookup.Load(from, &from.HashMaps[0], directory(place))
+	table, err := hashmap.Load(from, &from.HashMaps[0], directory(place))
 	require.NoError(t, err)
 	return table
 }
@@ -119,7 +119,7 @@ func TestLookupByEveryKind(t *testing.T) {
 	} {
 		var lines strings.Builder
 		for i, value := range values {
-			key := lookup.Key(kind, wide(value))
+			key := hashmap.Key(kind, wide(value))
 			line, err := json.Marshal(map[string]any{"f0": key, "f1": i})
 			require.NoError(t, err)
 			lines.Write(append(line, '\n'))
@@ -133,7 +133,7 @@ func TestLookupByEveryKind(t *testing.T) {
 	}
 }
 
-// wide returns a value in the forms of lookup.Key.
+// wide returns a value in the forms of hashmap.Key.
 func wide(value any) any {
 	switch v := value.(type) {
 	case uint8:

@@ -12,7 +12,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/columnar/header"
-	"nervix/runtime/lookup"
+	"nervix/runtime/hashmap"
 )
 
 // oracle evaluates expressions one row at a time with boxed values.
@@ -62,7 +62,7 @@ func (o *oracle) eval(e *expr) any {
 		if args[0] == nil {
 			return nil
 		}
-		return o.known.find(lookup.Key(e.args[0].kind, wide(args[0])), int(e.column))
+		return o.known.find(hashmap.Key(e.args[0].kind, wide(args[0])), int(e.column))
 	}
 	for _, arg := range args {
 		if arg == nil {

@@ -7,11 +7,11 @@ import (
 	"nervix/runtime/clock"
 )
 
-// arrears tell what a surveyed source has caught up with.
+// arrears tell what a source with backlog checks has caught up with.
 type arrears struct {
-	// asked is the domain time of the question of the last survey that was answered.
+	// asked is the domain time of the question of the last backlog check that was answered.
 	asked int64
-	// behind has the time that a partition has caught up with, if that survey found records in it.
+	// behind has the time that a partition has caught up with, if that backlog check found records in it.
 	behind map[int32]int64
 }
 
@@ -30,7 +30,7 @@ func (a *arrears) report(asked int64, behind []int32) {
 	a.asked, a.behind = asked, next
 }
 
-// settle notes that a partition has settled the records which a survey saw.
+// settle notes that a partition has settled the records which a backlog check saw.
 func (a *arrears) settle(number int32, asked int64) {
 	at, is := a.behind[number]
 	if is {
@@ -46,7 +46,7 @@ func (s *Source) caughtUp() int64 {
 		return s.at
 	case s.causes != 0:
 		return None
-	case !s.surveyed:
+	case !s.checksBacklog:
 		return s.at
 	}
 	at := s.arrears.asked
@@ -67,8 +67,8 @@ func (s *Source) Tell(ingestor, node string) message.SourceReading {
 		if at != None {
 			reading.Lag = clock.Sub(s.at, at)
 		}
-		// The surveys know better: a member has records in hand all the time if they bring no rows.
-		if s.dated && (s.surveyed || !reading.Progress.Busy) {
+		// The backlog checks know better: a member has records in hand all the time if they bring no rows.
+		if s.dated && (s.checksBacklog || !reading.Progress.Busy) {
 			reading.Silence = s.at - s.stalled - s.heard
 		}
 		reading.Progress.Busy = reading.Progress.Busy || len(s.behind) > 0

@@ -2,8 +2,8 @@ package watermark
 
 import "nervix/runtime/clock"
 
-// Lap is called after a survey has found a partition behind. The connector calls end once it has settled the records
-// that the survey saw. If they brought no row, the partition counts as if that survey had found it empty.
+// Lap is called after a backlog check has found a partition behind. The connector calls end once it has settled the records
+// that the backlog check saw. If they brought no row, the partition counts as if that backlog check had found it empty.
 //
 // A busy partition always has records to read. Without laps, one whose records are filtered, refused or skipped would
 // hold the watermark for ever, and its source would seem to read a backlog. Nor would it ever catch up.

@@ -14,7 +14,7 @@ func TestOnlyAPartitionThatBringsRowsHoldsTheWatermark(t *testing.T) {
 	}{"dropped records": {false, 109*second - jitter}, "rows of a minute ago": {true, 49 * second}} {
 		s, c := started(true)
 		for i := range int64(10) {
-			s.Survey()([]int32{0, 1})
+			s.CheckBacklog()([]int32{0, 1})
 			s.Observe(0, i, i, []int64{(100 + i) * second}, nil)
 			if test.delayed {
 				s.Observe(1, i, i, []int64{(40 + i) * second}, nil)
@@ -35,7 +35,7 @@ func TestDroppedRecordsAreSilenceUnlessTheyAreABacklog(t *testing.T) {
 	s.Settle(0)
 	s.Begin()
 	lap := func(seconds int64) {
-		s.Survey()([]int32{0})
+		s.CheckBacklog()([]int32{0})
 		end := s.Lap(0)
 		c.now += seconds * second
 		end()
@@ -52,10 +52,10 @@ func TestDroppedRecordsAreSilenceUnlessTheyAreABacklog(t *testing.T) {
 func TestRowsBehindASettledOffsetHoldTheWatermark(t *testing.T) {
 	s, _ := started(true)
 	for i := range int64(3) {
-		s.Survey()([]int32{0})
+		s.CheckBacklog()([]int32{0})
 		s.Observe(0, 2*i+1, 2*i+2, []int64{(40 + i) * second}, nil)
 	}
-	s.Survey()([]int32{0})
+	s.CheckBacklog()([]int32{0})
 	s.SettleTo(0, 5)
 	require.Equal(t, 41*second, s.Watermark())
 }

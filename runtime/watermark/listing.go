@@ -1,6 +1,6 @@
 package watermark
 
-// Listing is a survey by a source of files, which then reads all that it has found as partition 0.
+// Listing is a backlog check by a source of files, which then reads all that it has found as partition 0.
 type Listing struct {
 	of           *Source
 	asked, bound int64
@@ -9,7 +9,7 @@ type Listing struct {
 // List is called before the connector asks its store. From the first call on, the watermark moves only by Read and SettleTo.
 func (s *Source) List() Listing {
 	l := Listing{of: s}
-	s.update(func() { s.surveyed, s.listed, s.finished, l.asked, l.bound = true, true, false, s.at, s.idle() })
+	s.update(func() { s.checksBacklog, s.listed, s.finished, l.asked, l.bound = true, true, false, s.at, s.idle() })
 	return l
 }
 

@@ -70,13 +70,13 @@ type Source struct {
 	heard    int64
 	pace     pace
 	attempts list.List // the latest time at the beginning of each; see Attempt
-	// surveyed tells that the connector reports by Survey; bound and behind are its last report.
-	surveyed bool
-	bound    int64
-	behind   []int32
-	quiet    int64 // that of the partition whose lap ended last
-	arrears  arrears
-	given    int64 // no watermark that was given so far is later
+	// checksBacklog tells that the connector reports by CheckBacklog; bound and behind are its last report.
+	checksBacklog bool
+	bound         int64
+	behind        []int32
+	quiet         int64 // that of the partition whose lap ended last
+	arrears       arrears
+	given         int64 // no watermark that was given so far is later
 	// finished tells that no record will come any more.
 	finished bool
 	// listed tells that it reads files.
@@ -113,7 +113,7 @@ type partition struct {
 	offset, running int64
 	// groups counts the calls of Observe, and done those before the last Settle.
 	groups, done uint64
-	// open has the state after each of the others, if the source is surveyed.
+	// open has the state after each of the others, if the source checks its backlog.
 	open []passed
 	// cleared is the watermark of the last lap that brought no row, and quiet the domain time up to which the
 	// partition counts as having none to bring.
@@ -149,7 +149,7 @@ func (s *Source) Wanted() bool { return s.Dated() && s.wanted.Load() }
 // Await tells whether a join waits for the source to catch up, even if its rows have no times of their own.
 func (s *Source) Await(on bool) { s.awaited.Store(on) }
 
-// Watched reports whether the connector shall survey its system.
+// Watched reports whether the connector shall check the backlog of its system.
 func (s *Source) Watched() bool { return s.Wanted() || s != nil && s.awaited.Load() }
 
 // update brings the stall up to the present, then runs a change under the lock.
@@ -236,7 +236,7 @@ func (s *Source) Lane(topic string, partition int32) (number int32) {
 func (s *Source) Observe(number int32, first, last int64, times, marks []int64) {
 	s.update(func() {
 		p := s.partition(number)
-		if s.surveyed && first <= p.offset {
+		if s.checksBacklog && first <= p.offset {
 			p.goBack(first)
 		}
 		for row, at := range times {
@@ -250,7 +250,7 @@ func (s *Source) Observe(number int32, first, last int64, times, marks []int64) 
 			}
 		}
 		p.offset, p.groups, p.quiet, s.quiet, s.heard = last, p.groups+1, None, None, s.at-s.stalled
-		if s.advance(p, p.running); s.surveyed {
+		if s.advance(p, p.running); s.checksBacklog {
 			p.open = append(p.open, passed{last, p.running, p.groups})
 		}
 	})
@@ -332,12 +332,12 @@ func Written(at, written int64) int64 {
 	return at
 }
 
-// Survey is called before a connector asks its system which partitions have records that are not settled. It
+// CheckBacklog is called before a connector asks its system which partitions have records that are not settled. It
 // reports them through the returned function. From the first call on, the watermark moves only as far as a
 // report has shown to be safe.
-func (s *Source) Survey() (report func(behind []int32)) {
+func (s *Source) CheckBacklog() (report func(behind []int32)) {
 	var bound, asked int64
-	s.update(func() { s.surveyed, bound, asked = true, s.idle(), s.at })
+	s.update(func() { s.checksBacklog, bound, asked = true, s.idle(), s.at })
 	return func(behind []int32) {
 		s.update(func() {
 			s.bound, s.behind = bound, behind
@@ -346,8 +346,8 @@ func (s *Source) Survey() (report func(behind []int32)) {
 	}
 }
 
-// Doubt is a report that nobody can tell which partitions have records to read.
-func (s *Source) Doubt() { s.Survey()([]int32{Unknown}) }
+// BacklogUnknown is a report that nobody can tell which partitions have records to read.
+func (s *Source) BacklogUnknown() { s.CheckBacklog()([]int32{Unknown}) }
 
 // Watermark returns the time up to which the source has admitted every row that is not late.
 func (s *Source) Watermark() (mark int64) {
@@ -355,9 +355,9 @@ func (s *Source) Watermark() (mark int64) {
 		switch s.given = s.at; {
 		case !s.dated, s.finished:
 			mark = s.at
-		case s.surveyed && s.bound == Any && s.latest != None:
+		case s.checksBacklog && s.bound == Any && s.latest != None:
 			mark = None // the first records have come since the last report
-		case s.surveyed:
+		case s.checksBacklog:
 			mark = s.slowest(s.bound)
 		default:
 			mark = s.idle()
@@ -400,7 +400,7 @@ func (s *Source) idle() int64 {
 	switch {
 	case s.latest == None && s.causes == 0 && s.reading == 0:
 		return Any
-	case s.latest == None || s.reading > 0 && !s.surveyed:
+	case s.latest == None || s.reading > 0 && !s.checksBacklog:
 		return s.latest
 	}
 	return min(s.at, clock.Add(s.latest, max(0, s.at-s.stalled-s.since-jitter)))

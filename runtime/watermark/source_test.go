@@ -49,14 +49,14 @@ func TestIdleSourceFollowsTheClockByItsDelay(t *testing.T) {
 // One of two readers is always a group ahead, and has the latest one open when the system is asked.
 func TestReadersThatOvertakeEachOtherMoveTheWatermark(t *testing.T) {
 	s, _ := started(true)
-	s.Doubt()
+	s.BacklogUnknown()
 	for _, offset := range []int64{2, 1, 4, 3, 6, 5} {
 		marks := []int64{0}
 		s.Observe(0, offset, offset, []int64{offset * second}, marks)
 		require.Less(t, marks[0], offset*second)
 	}
 	s.SettleTo(0, 4)
-	s.Survey()([]int32{0})
+	s.CheckBacklog()([]int32{0})
 	require.Equal(t, 3*second, s.Watermark())
 }
 

@@ -11,7 +11,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
-	"nervix/runtime/lookup"
+	"nervix/runtime/hashmap"
 )
 
 // Lookup returns the canonical text of a lookup's key, which must fit the key field of the hash map.
@@ -36,7 +36,7 @@ func Lookup(graph *registry.Graph, table *model.HashMap, m *statement.Lookup) (s
 	if !fits {
 		return "", &failure.WrongLookupKey{HashMap: table.Name, Field: table.KeyField, Type: typing.TypeText(kind), Place: failure.AtPath("key")}
 	}
-	return lookup.Key(kind.Kind, typed), nil
+	return hashmap.Key(kind.Kind, typed), nil
 }
 
 // Member is a model that a relocation names, with its place in the statement.

@@ -18,7 +18,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec/protobuf"
 	"nervix/runtime/guest"
-	"nervix/runtime/lookup"
+	"nervix/runtime/hashmap"
 	"nervix/runtime/net/certificate"
 	"nervix/runtime/onnx"
 	"nervix/runtime/store/content"
@@ -145,14 +145,14 @@ func (c *Checks) hashMap(graph *registry.Graph, m *model.HashMap, report *violat
 		return
 	}
 	plan := &alone.HashMaps[0]
-	identity, err := lookup.Identity(alone, plan)
+	identity, err := hashmap.Identity(alone, plan)
 	codec, _ := graph.Find(model.Key{Kind: model.KindCodec, Name: m.Codec})
 	identity = c.withContent(identity, graph.Domain(), m, codec)
 	if err == nil && c.known(identity) {
 		return
 	}
 	if err == nil {
-		_, err = lookup.LoadWithin(alone, plan, c.Library, &lookup.Limits{Bytes: cmp.Or(c.Memory/tableShare, content.MaximumFile), Time: tableTime})
+		_, err = hashmap.LoadWithin(alone, plan, c.Library, &hashmap.Limits{Bytes: cmp.Or(c.Memory/tableShare, content.MaximumFile), Time: tableTime})
 	}
 	if err != nil {
 		report.Add("path", placed(report.Key, err))

@@ -16,14 +16,14 @@ import (
 // source admits the batches of an entrance, one at a time, which keeps their order.
 type source struct {
 	*connector.Status
-	table  *Table
-	name   handle.Step
-	window *ack.Window
+	table *Table
+	name  handle.Step
+	limit *ack.Limit
 }
 
 // OpenSource is the connector.SourceOpener of FROM CLIENT.
 func (t *Table) OpenSource(_ context.Context, config connector.SourceConfig) (connector.Source, error) {
-	return &source{connector.NewStatus(config.Ingestor), t, handle.Step{Domain: config.Domain, Name: config.Ingestor}, config.Window}, nil
+	return &source{connector.NewStatus(config.Ingestor), t, handle.Step{Domain: config.Domain, Name: config.Ingestor}, config.Limit}, nil
 }
 
 // Run implements connector.Source.
@@ -57,9 +57,9 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 // await waits for a batch, or for room.
 func (s *source) await(ctx context.Context, e *entrance) {
 	if e.exhausted() {
-		s.window.Hurry()
-		s.window.Await(true)
-		defer s.window.Await(false)
+		s.limit.Hurry()
+		s.limit.Await(true)
+		defer s.limit.Await(false)
 	}
 	select {
 	case <-e.wake:

@@ -292,10 +292,10 @@ func (s *sourceTest) failed() {
 
 func (s *sourceTest) deferred() {
 	commit := make(chan struct{})
-	s.config.Window, s.graph.Outcome = &ack.Window{}, func(record string, before int) (<-chan struct{}, error) {
+	s.config.Limit, s.graph.Outcome = &ack.Limit{}, func(record string, before int) (<-chan struct{}, error) {
 		return commit, map[bool]error{true: ErrFailed}[record == "0" && before == 0]
 	}
-	s.config.Window.Expect(time.Minute)
+	s.config.Limit.Expect(time.Minute)
 	s.start()
 	for n := range 2 {
 		s.send(numbers(2)[n])

@@ -47,7 +47,7 @@ type Source struct {
 	windowSize int64
 	timeout    time.Duration
 	// attempts are those in flight, as the graph knows them.
-	attempts *ack.Window
+	attempts *ack.Limit
 
 	admission connector.Admission
 	stopping  context.Context // ends when the source stops; waiting requests give up
@@ -78,7 +78,7 @@ func System(table *Table) connector.System {
 			s := &Source{
 				table: table, domain: config.Domain, ingestor: config.Ingestor, hosts: config.Endpoint.Hosts, path: config.Endpoint.Path,
 				secure: config.Endpoint.Secure, vhost: config.Endpoint.Vhost, senders: config.Endpoint.Senders, framing: config.Framing, progress: config.Progress,
-				sockets: config.Endpoint.Sockets, signaling: config.Signaling, secrets: config.Secrets, attempts: config.Window,
+				sockets: config.Endpoint.Sockets, signaling: config.Signaling, secrets: config.Secrets, attempts: config.Limit,
 				quiesce: config.Quiesce, headers: config.Headers, ready: make(chan struct{}), slots: make(chan struct{}, table.concurrent),
 			}
 			if config.Delivery.Mode == revision.AckModeParallel {

@@ -164,7 +164,7 @@ func (g *groupMember) revoked(ctx context.Context, client *kgo.Client, partition
 	}
 	g.yields.Store(true)
 	defer g.yields.Store(false)
-	g.source.window.Hurry()
+	g.source.limit.Hurry()
 	select {
 	case g.busy <- struct{}{}:
 		defer func() { <-g.busy }()

@@ -47,11 +47,11 @@ type member struct {
 	// dead tells why the client of a consumer group will never read again: its topic is gone, or it is fenced.
 	dead error
 
-	// open are the gathered records that wait for their commit, and pending their bytes. The first sent are in flights or done.
-	open    []taken
-	pending atomic.Int64
-	sent    int
-	flights *connector.Flights
+	// open are the gathered records that wait for their commit, and pending their bytes. The first sent are in inFlight or done.
+	open     []taken
+	pending  atomic.Int64
+	sent     int
+	inFlight *connector.InFlight
 	// busy has an element while they are on their way, which occupied tells the member. yields tells that a rebalance waits for it.
 	busy     chan struct{}
 	occupied bool
@@ -66,7 +66,7 @@ type member struct {
 
 func newMember(s *source) *member {
 	return &member{
-		source: s, backoff: connector.NewBackoff(s.delivery.Retry), flights: connector.NewFlights(s.delivery, s.window),
+		source: s, backoff: connector.NewBackoff(s.delivery.Retry), inFlight: connector.NewInFlight(s.delivery, s.limit),
 		tenures: map[*partition]uint64{}, busy: make(chan struct{}, 1),
 	}
 }
@@ -112,11 +112,11 @@ func (m *member) run(ctx context.Context) (err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer func() {
 		cancel()
-		_ = m.land(ctx, true) // what has not succeeded comes again
+		_ = m.collect(ctx, true) // what has not succeeded comes again
 		m.occupy(false)
 	}()
 	for err == nil {
-		room, gathered := max(m.flights.Room(), 1), make(chan struct{})
+		room, gathered := max(m.inFlight.Room(), 1), make(chan struct{})
 		gather := func() {
 			defer close(gathered)
 			err = m.gather(ctx, room)
@@ -287,7 +287,7 @@ func (m *member) admit(ctx context.Context, group []taken) (connector.Attempt, e
 	defer clear(m.payloads)
 	defer clear(m.headers)
 	payloads := connector.Payloads{Records: m.payloads, Positions: m.positions, Headers: m.headers, Arrived: m.arrived.Load()}
-	if m.flights.Empty() {
+	if m.inFlight.Empty() {
 		return connector.AdmitSuspended(ctx, m.source.admission, payloads)
 	}
 	return m.source.admission.Admit(ctx, payloads)
@@ -320,16 +320,16 @@ func headers(record *kgo.Record) []connector.Header {
 func (m *member) deliver(ctx context.Context, more <-chan struct{}) error {
 	for ; len(m.open) > 0; m.occupy(true) {
 		var refused error
-		if room := m.flights.Room(); room > 0 && m.sent < len(m.open) {
+		if room := m.inFlight.Room(); room > 0 && m.sent < len(m.open) {
 			refused = m.launch(ctx, m.open[m.sent:min(m.sent+room, len(m.open))])
 		} else if room > 0 {
 			select {
 			case <-more:
 				return nil
-			case <-m.flights.Until(ctx).Done():
+			case <-m.inFlight.Until(ctx).Done():
 			}
 		}
-		cause := m.land(ctx, refused != nil || m.yields.Load())
+		cause := m.collect(ctx, refused != nil || m.yields.Load())
 		if _, held := errors.AsType[*connector.Held](refused); !held {
 			cause = cmp.Or(refused, cause)
 		}
@@ -354,7 +354,7 @@ func (m *member) launch(ctx context.Context, group []taken) error {
 		return err
 	}
 	if m.sent += len(group); attempt != nil {
-		m.flights.Add(ctx, attempt)
+		m.inFlight.Add(ctx, attempt)
 		return nil
 	}
 	for i := range group {
@@ -376,16 +376,16 @@ func (m *member) pause(ctx context.Context, cause error) error {
 	return nil
 }
 
-// land takes outcomes as Flights.Land does, and commits up to the first open record. After a failure it commits up to the
+// collect takes outcomes as InFlight.Collect does, and commits up to the first open record. After a failure it commits up to the
 // first one of each partition, and returns the reason. Records that succeeded are done, and only the others are tried again.
-func (m *member) land(ctx context.Context, all bool) (cause error) {
+func (m *member) collect(ctx context.Context, all bool) (cause error) {
 	count := 0
 	skipDone := func() {
 		for count < m.sent && m.open[count].done {
 			count++
 		}
 	}
-	m.flights.Land(all, func(err error) {
+	m.inFlight.Collect(all, func(err error) {
 		skipDone()
 		m.open[count].done, cause, count = err == nil, cmp.Or(cause, err), count+1
 	})

@@ -19,8 +19,8 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// surveyInterval is how often the ends of the partitions are asked for while a window or a join depends on them.
-const surveyInterval = 100 * time.Millisecond
+// backlogInterval is how often the ends of the partitions are asked for while a window or a join depends on them.
+const backlogInterval = 100 * time.Millisecond
 
 // partitions knows how far the members of a source have come in each partition of a topic. It outlives their tenures.
 type partitions struct {
@@ -261,7 +261,7 @@ func (p *partitions) behind(starts, ends, committed map[int32]int64) (numbers []
 	return numbers, owned
 }
 
-// beginLaps follows the report of a survey that saw these ends.
+// beginLaps follows the report of a backlog check that saw these ends.
 func (p *partitions) beginLaps(behind []int32, ends map[int32]int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -273,12 +273,12 @@ func (p *partitions) beginLaps(behind []int32, ends map[int32]int64) {
 	}
 }
 
-// survey tells the progress of the source which partitions have records to read, until the context ends. Fetches
+// checkBacklog tells the progress of the source which partitions have records to read, until the context ends. Fetches
 // cannot tell: they say nothing of an empty partition, nor of one whose turn has not come.
-func (s *source) survey(ctx context.Context) {
+func (s *source) checkBacklog(ctx context.Context) {
 	progress := s.config.Progress
 	for !progress.Watched() {
-		if !clock.Sleep(ctx, surveyInterval) {
+		if !clock.Sleep(ctx, backlogInterval) {
 			return
 		}
 	}
@@ -287,14 +287,14 @@ func (s *source) survey(ctx context.Context) {
 		return // the consumers have the same settings, and report them
 	}
 	defer client.Close()
-	// No watermark may pass the records of a topic that is new, so each survey of a pattern lists all topics afresh.
-	interval := surveyInterval
+	// No watermark may pass the records of a topic that is new, so each backlog check of a pattern lists all topics afresh.
+	interval := backlogInterval
 	if s.patterned {
 		interval = topologyAge
 	}
 	for clock.Sleep(ctx, interval) {
 		if progress.Watched() {
-			report := progress.Survey()
+			report := progress.CheckBacklog()
 			// A broker that hangs must not look like one that has nothing.
 			slow := time.AfterFunc(time.Second, func() { report(unknown) })
 			behind, ends := s.behind(ctx, client)

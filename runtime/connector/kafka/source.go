@@ -39,7 +39,7 @@ type source struct {
 	delivery revision.Delivery
 	headers  bool // those of records are read
 	holding  connector.Holding
-	window   *ack.Window
+	limit    *ack.Limit
 	reset    reset
 	// skips tells that a group whose offset was deleted goes on at the end, because the client says so.
 	skips     bool
@@ -77,7 +77,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		Status:  connector.NewStatus(config.Ingestor),
 		options: options, plan: plan, delivery: config.Delivery, headers: config.Headers, holding: config.Holding,
 		offsets: config.Offsets, origin: config.Origin, clock: config.Clock, ingestor: config.Ingestor, ownership: config.Ownership,
-		window: config.Window, config: config, names: append([]string{plan.Topic}, plan.Others...), topics: map[string]*partitions{},
+		limit: config.Limit, config: config, names: append([]string{plan.Topic}, plan.Others...), topics: map[string]*partitions{},
 	}
 	s.reset, s.skips = resetOf(config.Client)
 	s.skips = s.skips && s.reset == resetEnd
@@ -87,7 +87,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		s.topic(name)
 	}
 	config.Progress.Stall(watermark.Joining, true)
-	config.Progress.Doubt()
+	config.Progress.BacklogUnknown()
 	checked := s.ownedOptions(&watch{}, plan.Topic, nil)
 	if plan.ConsumerGroup != nil {
 		checked = (&groupMember{member: newMember(s)}).options(&watch{}, []string{plan.Topic})
@@ -122,11 +122,11 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	s.ReportTo(admission)
 	defer s.MarkReady()
 	if s.config.Progress != nil {
-		var surveys sync.WaitGroup
-		defer surveys.Wait()
-		surveying, cancel := context.WithCancel(ctx)
+		var checks sync.WaitGroup
+		defer checks.Wait()
+		checking, cancel := context.WithCancel(ctx)
 		defer cancel()
-		surveys.Go(func() { s.survey(surveying) })
+		checks.Go(func() { s.checkBacklog(checking) })
 	}
 	if s.plan.ConsumerGroup == nil {
 		if err := s.runOwned(ctx); ctx.Err() == nil {

@@ -43,10 +43,10 @@ type reading struct {
 func newReading(t *testing.T, system string) *reading {
 	r := &reading{t: t, plan: revision.FileSource{Location: "in"}, graph: connectortest.Graph{Acknowledged: true}}
 	r.config = connector.SourceConfig{
-		Ingestor: "i", Source: &r.plan, Offsets: &r.disk, Window: &ack.Window{},
+		Ingestor: "i", Source: &r.plan, Offsets: &r.disk, Limit: &ack.Limit{},
 		Codec:    &revision.Codec{Wire: &revision.TextWire{Format: revision.TextFormatText}},
 		Schema:   &revision.Schema{Fields: []revision.Field{tabletest.Column("line", datatype.KindString)}},
-		Delivery: revision.Delivery{Mode: revision.AckModeParallel, Window: ack.ElasticWindow, AckTimeout: int64(100 * time.Hour)},
+		Delivery: revision.Delivery{Mode: revision.AckModeParallel, Window: ack.ElasticMax, AckTimeout: int64(100 * time.Hour)},
 	}
 	if system == "FOLDER" {
 		r.folder = t.TempDir()

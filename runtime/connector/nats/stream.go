@@ -95,18 +95,18 @@ func (d *durable) receive(ctx context.Context, instance int, inbox *pushed.Inbox
 		return err
 	}
 	if instance == 0 {
-		var surveying sync.WaitGroup
-		defer surveying.Wait()
+		var checking sync.WaitGroup
+		defer checking.Wait()
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
-		surveying.Go(func() { d.survey(ctx, conn) })
+		checking.Go(func() { d.checkBacklog(ctx, conn) })
 	}
 	return newPuller(d, conn, info, d.stream.Loans[instance], inbox).run(ctx, denied, subscribed)
 }
 
-// survey asks where the consumer stands, until the context ends. The pulls meet the same failures, and report them.
-func (d *durable) survey(ctx context.Context, conn *connection) {
-	for js, err := jetstream.New(conn.Conn); err == nil && clock.Sleep(ctx, pushed.SurveyInterval); {
+// checkBacklog asks where the consumer stands, until the context ends. The pulls meet the same failures, and report them.
+func (d *durable) checkBacklog(ctx context.Context, conn *connection) {
+	for js, err := jetstream.New(conn.Conn); err == nil && clock.Sleep(ctx, pushed.BacklogInterval); {
 		if watched, _ := d.stream.Watched(); watched {
 			hear := d.stream.Ask()
 			if consumer, err := js.Consumer(ctx, d.plan.Stream, d.plan.Consumer); err == nil {

@@ -70,7 +70,7 @@ func TestMessagesThatTheLimitsDeleteAreCounted(t *testing.T) {
 		return err == nil && consumer.CachedInfo().NumAckPending == 2
 	})
 	s.add("lost", "lost", "c", "d", "e")
-	<-time.After(3 * pushed.SurveyInterval) // the floor of the consumer passes the two that are still here
+	<-time.After(3 * pushed.BacklogInterval) // the floor of the consumer passes the two that are still here
 	release()
 	s.settles(graph, "a", "b", "c", "d", "e")
 	require.Len(t, s.heard.Gaps(), 1)

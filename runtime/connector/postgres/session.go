@@ -39,9 +39,9 @@ type session struct {
 	// doubted keeps the failure of the last session standing for a while. worked tells that it has been taken back.
 	doubted, worked bool
 
-	// The first sent records are in flights.
+	// The first sent records are in inFlight.
 	sent      int
-	flights   *connector.Flights
+	inFlight  *connector.InFlight
 	backoff   connector.Backoff
 	payloads  [][]byte
 	positions []connector.Position
@@ -75,13 +75,13 @@ func (s *session) run(ctx context.Context) error {
 	for _, watch := range []func(context.Context) error{s.keepSaving, s.keepAlive, s.keepLooking} {
 		watchers.Go(func() { end(watch(running)) })
 	}
-	s.flights, s.backoff = connector.NewFlights(s.config.Delivery, s.config.Window), connector.NewBackoff(s.config.Delivery.Retry)
+	s.inFlight, s.backoff = connector.NewInFlight(s.config.Delivery, s.config.Limit), connector.NewBackoff(s.config.Delivery.Retry)
 	s.prepare = func(t *relation) error { return s.prepareRelation(running, t) }
 	s.truncated = func(t *relation) {
 		s.config.Notices.Gap(0, "table '"+t.name+"' was truncated, and no delete is delivered for its rows")
 	}
 	end(s.read(running))
-	_ = s.land(true) // what has not succeeded comes again
+	_ = s.collect(true) // what has not succeeded comes again
 	watchers.Wait()
 	return s.skip(context.Cause(running))
 }
@@ -150,7 +150,7 @@ func (s *session) read(ctx context.Context) error {
 // gather reads a group. It returns without a record when anything else may be to do, and is idle if no change has come.
 func (s *session) gather(ctx context.Context) (idle bool, _ error) {
 	most, wait := connector.GroupBounds(s.config.Delivery)
-	until, deadline, due := s.flights.Until(ctx), time.Now().Add(s.interval), s.due()
+	until, deadline, due := s.inFlight.Until(ctx), time.Now().Add(s.interval), s.due()
 	switch {
 	case due && !s.within && !s.snapshot.blocked:
 		deadline = time.Now().Add(readPause / 4)
@@ -244,7 +244,7 @@ func (s *session) deliver(ctx context.Context, all bool) error {
 		s.held.Store(int64(s.bytes + len(s.stream.buffer)))
 		var refused error
 		crowded := s.sent > 0 && s.bytes > openBytes
-		if room := s.flights.Room(); s.sent < len(s.records) && room > 0 && !crowded {
+		if room := s.inFlight.Room(); s.sent < len(s.records) && room > 0 && !crowded {
 			whole, err := s.complete(ctx, room)
 			if err != nil {
 				return err
@@ -252,10 +252,10 @@ func (s *session) deliver(ctx context.Context, all bool) error {
 			if refused = s.launch(ctx, whole); refused == nil {
 				continue
 			}
-		} else if s.sent == len(s.records) && (s.sent == 0 || !all && s.flights.Until(ctx).Err() == nil) {
+		} else if s.sent == len(s.records) && (s.sent == 0 || !all && s.inFlight.Until(ctx).Err() == nil) {
 			return nil
 		}
-		cause := s.land(refused != nil || crowded || all && s.sent == len(s.records))
+		cause := s.collect(refused != nil || crowded || all && s.sent == len(s.records))
 		if _, held := errors.AsType[*connector.Held](refused); !held {
 			cause = cmp.Or(refused, cause)
 		}
@@ -285,7 +285,7 @@ func (s *session) launch(ctx context.Context, count int) (err error) {
 	defer clear(s.payloads)
 	var attempt connector.Attempt
 	payloads := connector.Payloads{Records: s.payloads, Positions: s.positions, Arrived: time.Now().UnixNano()}
-	if s.flights.Empty() {
+	if s.inFlight.Empty() {
 		attempt, err = connector.AdmitSuspended(ctx, s.admission, payloads)
 	} else {
 		attempt, err = s.admission.Admit(ctx, payloads)
@@ -297,14 +297,14 @@ func (s *session) launch(ctx context.Context, count int) (err error) {
 		return &failure.Internal{Detail: "an acknowledged admission gave no attempt"}
 	}
 	s.sent += count
-	s.flights.Add(ctx, attempt)
+	s.inFlight.Add(ctx, attempt)
 	return nil
 }
 
-// land takes outcomes as Flights.Land does, settles the records before the first failure, and returns that.
-func (s *session) land(all bool) (cause error) {
+// collect takes outcomes as InFlight.Collect does, settles the records before the first failure, and returns that.
+func (s *session) collect(all bool) (cause error) {
 	done := 0
-	s.flights.Land(all, func(err error) {
+	s.inFlight.Collect(all, func(err error) {
 		if cause = cmp.Or(cause, err); cause == nil {
 			done++
 		}

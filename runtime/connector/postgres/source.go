@@ -59,7 +59,7 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	// A policy must not hide rows from the snapshot, and a locked table must not stop the stream.
 	queries.RuntimeParams["row_security"], queries.RuntimeParams["lock_timeout"] = "off", "500ms"
 	queries.RuntimeParams["default_transaction_isolation"], queries.RuntimeParams["jit"] = "read committed", "off"
-	config.Progress.Doubt()
+	config.Progress.BacklogUnknown()
 	return &source{
 		Status: connector.NewStatus(config.Ingestor), config: config, plan: plan, queries: queries, replication: replication,
 		timeout: cmp.Or(own.Timeout, table.DefaultTimeout), fields: fieldsOf(config.Codec), chunkRows: 8192, interval: time.Second,
@@ -76,7 +76,7 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	for doubted := false; ; {
 		c := &session{source: s, doubted: doubted}
 		err := c.run(ctx)
-		s.config.Progress.Doubt()
+		s.config.Progress.BacklogUnknown()
 		if ctx.Err() != nil {
 			return nil
 		}

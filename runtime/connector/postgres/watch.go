@@ -55,7 +55,7 @@ func (s *session) keepLooking(ctx context.Context) error {
 			}
 		}
 		if s.config.Progress.Watched() {
-			if err := s.survey(ctx); err != nil {
+			if err := s.checkBacklog(ctx); err != nil {
 				return err
 			}
 		}
@@ -63,14 +63,14 @@ func (s *session) keepLooking(ctx context.Context) error {
 	return context.Cause(ctx)
 }
 
-// survey tells the progress whether the WAL has anything that is not settled.
-func (s *session) survey(ctx context.Context) error {
+// checkBacklog tells the progress whether the WAL has anything that is not settled.
+func (s *session) checkBacklog(ctx context.Context) error {
 	progress := s.config.Progress
 	if s.loading.Load() {
-		progress.Doubt()
+		progress.BacklogUnknown()
 		return nil
 	}
-	report := progress.Survey()
+	report := progress.CheckBacklog()
 	// A server that hangs must not look like one that has nothing.
 	slow := time.AfterFunc(time.Second, func() { report([]int32{watermark.Unknown}) })
 	end, err := s.catalogue.flushed(ctx)

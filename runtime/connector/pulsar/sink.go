@@ -141,15 +141,15 @@ func (s *sink) send(ctx context.Context, messages []connector.Message, outcomes 
 		defer cancel()
 		enough = glancing.Done()
 	}
-	flights := make([]flight, len(messages))
+	inFlight := make([]flight, len(messages))
 	s.window.Futures(outcomes, func(i int) error {
-		if flights[i].result = make(chan error, 1); p.alive.Err() == nil {
-			s.start(p, &messages[i], &flights[i])
+		if inFlight[i].result = make(chan error, 1); p.alive.Err() == nil {
+			s.start(p, &messages[i], &inFlight[i])
 		}
 		return nil
 	}, func(i int) error {
 		defer late.Reset(s.window.Timeout)
-		return p.await(&flights[i], enough)
+		return p.await(&inFlight[i], enough)
 	})
 	first, count := -1, 0
 	for i, outcome := range outcomes {

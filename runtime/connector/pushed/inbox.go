@@ -61,7 +61,7 @@ type Inbox struct {
 	// Interrupted tells of a lost connection that Receive makes again by itself, and then calls subscribed once more.
 	Interrupted func(err error, delay time.Duration)
 
-	window atomic.Pointer[ack.Window] // of the latest source
+	attempts atomic.Pointer[ack.Limit] // of the latest source
 
 	mu      sync.Mutex
 	queue   []Message // moves through array
@@ -127,7 +127,7 @@ func (b *Inbox) makeRoom() {
 }
 
 // Elastic reports whether the source may have OpenLimit messages open. A change of the graph can change that at any time.
-func (b *Inbox) Elastic() bool { return b.window.Load().Elastic() }
+func (b *Inbox) Elastic() bool { return b.attempts.Load().Elastic() }
 
 // Oversize counts a message that was skipped for its size.
 func (b *Inbox) Oversize() { b.backlog.Drop(1, connector.DropOversize) }

@@ -21,12 +21,12 @@ type instance struct {
 	inbox     *Inbox
 	queue     *connector.Holdback[Message]
 	note      func(fault)
-	flights   *connector.Flights
+	inFlight  *connector.InFlight
 	backoff   connector.Backoff
 	// room and wait bound the records of the next admission, and the wait for them.
 	room int
 	wait time.Duration
-	// open are the messages that have left the queue and are not acknowledged, and bytes their size. The first sent are in flights or done.
+	// open are the messages that have left the queue and are not acknowledged, and bytes their size. The first sent are in inFlight or done.
 	open  []Message
 	bytes atomic.Int64
 	sent  int
@@ -49,8 +49,8 @@ func newInstance(s *source, l *link, n int, admission connector.Admission) *inst
 		l.note(len(l.inboxes)+n, f)
 	}
 	i.queue = connector.NewHoldback[Message](i, s.config.Quiesce, s.subscription.Instances, s.config.Backlog)
-	i.flights, i.backoff = connector.NewFlights(s.config.Delivery, s.config.Window), connector.NewBackoff(s.config.Delivery.Retry)
-	i.flights.Most, i.flights.Longest = OpenLimit, s.subscription.LongestOpen
+	i.inFlight, i.backoff = connector.NewInFlight(s.config.Delivery, s.config.Limit), connector.NewBackoff(s.config.Delivery.Retry)
+	i.inFlight.Most, i.inFlight.Longest = OpenLimit, s.subscription.LongestOpen
 	i.throttles, i.confirmed = s.subscription.Throttles, time.Now().UnixNano()
 	_, i.wait = connector.GroupBounds(s.config.Delivery)
 	return i
@@ -61,7 +61,7 @@ func (i *instance) run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer func() {
 		cancel()
-		_ = i.land(true) // what has failed stays open, and a successor gets all from there on
+		_ = i.collect(true) // what has failed stays open, and a successor gets all from there on
 		for n := range i.open {
 			i.open[n].done = false
 		}
@@ -75,7 +75,7 @@ func (i *instance) run(ctx context.Context) error {
 			acknowledge(i.last) // it may be one that a hold has dropped
 			i.last = Message{}
 		}
-		if i.await(i.flights.Until(ctx)) != nil {
+		if i.await(i.inFlight.Until(ctx)) != nil {
 			continue
 		}
 		if err := i.gather(ctx); err != nil {
@@ -100,9 +100,9 @@ func (i *instance) await(ctx context.Context) error {
 			return err
 		}
 		if bytes, _ := i.inbox.state(); bytes == 0 {
-			i.config.Window.Hurry()
-			i.config.Window.Await(true)
-			defer i.config.Window.Await(false)
+			i.config.Limit.Hurry()
+			i.config.Limit.Await(true)
+			defer i.config.Limit.Await(false)
 		}
 	}
 	return i.inbox.await(ctx, 1, nil)
@@ -182,9 +182,9 @@ func (i *instance) launch(ctx context.Context, group []Message, admit func(conte
 	if clear(i.offered.Records); err != nil {
 		return err
 	}
-	i.flights.Add(ctx, attempt)
+	i.inFlight.Add(ctx, attempt)
 	last := newest(group)
-	if loans, is := last.From.(interface{ pass(uint64) }); is && i.config.Window.Elastic() {
+	if loans, is := last.From.(interface{ pass(uint64) }); is && i.config.Limit.Elastic() {
 		loans.pass(last.Number)
 	}
 	return nil
@@ -193,12 +193,12 @@ func (i *instance) launch(ctx context.Context, group []Message, admit func(conte
 // settle returns when every open message is on its way and there is room for more; with all, when none is open.
 func (i *instance) settle(ctx context.Context, all bool) error {
 	for ctx.Err() == nil {
-		if failed := i.land(all && i.sent == len(i.open)); failed != nil && ctx.Err() == nil {
+		if failed := i.collect(all && i.sent == len(i.open)); failed != nil && ctx.Err() == nil {
 			delay := i.backoff.Next()
 			i.note(fault{failed, delay})
 			clock.Sleep(ctx, delay)
 		}
-		switch i.room = min(i.flights.Room(), connector.GroupRecords); {
+		switch i.room = min(i.inFlight.Room(), connector.GroupRecords); {
 		case i.room == 0 || ctx.Err() != nil:
 		case i.sent < len(i.open):
 			if err := i.resend(ctx); err != nil {
@@ -229,11 +229,11 @@ func (i *instance) resend(ctx context.Context) error {
 	return nil
 }
 
-// land takes outcomes as Flights.Land finds them. Acknowledgements keep the order of arrival, so they end before the first
+// collect takes outcomes as InFlight.Collect finds them. Acknowledgements keep the order of arrival, so they end before the first
 // failed record. Only the failed records are sent again.
-func (i *instance) land(all bool) (failed error) {
+func (i *instance) collect(all bool) (failed error) {
 	next := 0
-	i.flights.Land(all, func(err error) {
+	i.inFlight.Collect(all, func(err error) {
 		for i.open[next].done {
 			next++
 		}

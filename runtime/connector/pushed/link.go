@@ -62,7 +62,7 @@ func newLink(ctx context.Context, owner *source) *link {
 			}
 		}
 		l.inboxes = append(l.inboxes, newInbox(owner.inboxBytes, owner.config.Backlog, overrun))
-		l.inboxes[n].window.Store(owner.config.Window)
+		l.inboxes[n].attempts.Store(owner.config.Limit)
 	}
 	l.uncount = owner.config.Holding.Watch(l.holds)
 	l.tried.Add(count)
@@ -87,7 +87,7 @@ func (l *link) adopt(owner *source) {
 		l.stream.serve(owner.config.Progress)
 	}
 	for _, inbox := range l.inboxes {
-		inbox.window.Store(owner.config.Window)
+		inbox.attempts.Store(owner.config.Limit)
 	}
 	clear(l.faults[len(l.inboxes):])
 	l.report(fault{})
@@ -145,7 +145,7 @@ func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 			return
 		}
 		if !since.IsZero() {
-			l.inboxes[n].window.Load().Hurry() // The next connection may wait for the open messages.
+			l.inboxes[n].attempts.Load().Hurry() // The next connection may wait for the open messages.
 			if !subscription.Keeps {
 				backlog.Away()
 			}

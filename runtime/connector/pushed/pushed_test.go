@@ -195,9 +195,9 @@ func TestAcknowledgementsStopBeforeAFailedRecord(t *testing.T) {
 func TestNoMessageWaitsForACommitUntilItsSystemTakesItBack(t *testing.T) {
 	for _, lost := range []bool{false, true} {
 		synctest.Test(t, func(t *testing.T) {
-			s, window, root := newSystem(t), &ack.Window{}, ack.NewRoot(1, nil)
+			s, window, root := newSystem(t), &ack.Limit{}, ack.NewRoot(1, nil)
 			s.config.Delivery = revision.Delivery{Mode: revision.AckModeParallel, Window: 3, AckTimeout: int64(24 * time.Hour)}
-			s.config.Window, s.subscription.LongestOpen = window, 10*time.Minute
+			s.config.Limit, s.subscription.LongestOpen = window, 10*time.Minute
 			connection, cut := context.WithCancel(t.Context())
 			defer cut()
 			s.subscription.Receive = func(ctx context.Context, n int, inbox *Inbox, subscribed func()) error {

@@ -15,8 +15,8 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// SurveyInterval is how often a server is asked where its consumer stands, while that matters.
-const SurveyInterval = 100 * time.Millisecond
+// BacklogInterval is how often a server is asked where its consumer stands, while that matters.
+const BacklogInterval = 100 * time.Millisecond
 
 // Standing is where a server has a consumer. Offsets begin at 1.
 type Standing struct {
@@ -77,14 +77,14 @@ func NewStream[Receipt any](config connector.SourceConfig, instances uint64, str
 	s.silent = time.AfterFunc(time.Hour, func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		s.progress.Load().Doubt()
+		s.progress.Load().BacklogUnknown()
 	})
 	s.close()
 	return s
 }
 
 func (s *Stream[Receipt]) serve(progress *watermark.Source) {
-	progress.Doubt()
+	progress.BacklogUnknown()
 	s.progress.Store(progress)
 }
 
@@ -118,7 +118,7 @@ func (s *Stream[Receipt]) Watched() (watched, due bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	watched = s.progress.Load().Watched() || s.log.Committed.Load() < s.next || s.standing.Floor < s.inherited
-	return watched, watched && time.Since(s.heard) >= SurveyInterval
+	return watched, watched && time.Since(s.heard) >= BacklogInterval
 }
 
 // Ask is called before a question to the server, and returns what takes the answer. Questions may overlap.
@@ -134,7 +134,7 @@ func (s *Stream[Receipt]) Ask() (hear func(Standing)) {
 	}
 	var report func([]int32)
 	if progress.Watched() {
-		report = progress.Survey()
+		report = progress.CheckBacklog()
 	}
 	return func(at Standing) {
 		s.mu.Lock()
@@ -157,7 +157,7 @@ func (s *Stream[Receipt]) Ask() (hear func(Standing)) {
 		done, open := s.firstOpen(min(at.Floor, s.next))
 		s.log.Committed.Store(max(done, s.log.Committed.Load()))
 		if report != nil {
-			s.survey(progress, report, done, open)
+			s.checkBacklog(progress, report, done, open)
 		}
 	}
 }
@@ -170,8 +170,8 @@ func (s *Stream[Receipt]) firstOpen(offset int64) (first int64, open bool) {
 	return offset, open
 }
 
-// survey tells the progress that all before an offset is done. s.mu is held.
-func (s *Stream[Receipt]) survey(progress *watermark.Source, report func([]int32), done int64, open bool) {
+// checkBacklog tells the progress that all before an offset is done. s.mu is held.
+func (s *Stream[Receipt]) checkBacklog(progress *watermark.Source, report func([]int32), done int64, open bool) {
 	s.silent.Reset(time.Second)
 	progress.SettleTo(0, done-1)
 	if s.lapped != nil && s.unlent == 0 && done >= s.lap {

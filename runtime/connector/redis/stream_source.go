@@ -105,7 +105,7 @@ func (g *group) receive(ctx context.Context, instance int, inbox *pushed.Inbox, 
 	if err := c.join(); err != nil {
 		return err
 	}
-	if err = c.survey(c.stream.Ask()); err == nil {
+	if err = c.checkBacklog(c.stream.Ask()); err == nil {
 		err = c.stream.Compare(ctx)
 	}
 	tick := time.NewTicker(checkAge)
@@ -127,7 +127,7 @@ func (g *group) receive(ctx context.Context, instance int, inbox *pushed.Inbox, 
 		var hear func(pushed.Standing)
 		wait := block
 		if watched, asks := c.stream.Watched(); watched {
-			if wait = pushed.SurveyInterval; asks && instance == 0 {
+			if wait = pushed.BacklogInterval; asks && instance == 0 {
 				hear = c.stream.Ask()
 			}
 		}
@@ -151,7 +151,7 @@ func (g *group) receive(ctx context.Context, instance int, inbox *pushed.Inbox, 
 			}
 		}
 		if err == nil && hear != nil {
-			err = c.survey(hear)
+			err = c.checkBacklog(hear)
 		}
 	}
 	if hasCode(err, "NOGROUP", "UNBLOCKED") {
@@ -204,7 +204,7 @@ func (c *consumer) read(ctx context.Context, count int, wait time.Duration) erro
 	if len(entries) > 0 {
 		// The group may have been set back, or made again.
 		if first, fits := offsetOf(text(list(entries[0]), 0)); fits && (first < log.Committed.Load() || !pending && first < next) {
-			if err := c.survey(c.stream.Ask()); err != nil {
+			if err := c.checkBacklog(c.stream.Ask()); err != nil {
 				return err
 			}
 			log, _ = c.stream.Log()

@@ -38,8 +38,8 @@ func located(m pushed.Message, id string, log *ack.Log) pushed.Message {
 	return m
 }
 
-// survey tells where the group stands. What is delivered is asked first, so that no entry falls between the answers.
-func (c *consumer) survey(hear func(pushed.Standing)) error {
+// checkBacklog tells where the group stands. What is delivered is asked first, so that no entry falls between the answers.
+func (c *consumer) checkBacklog(hear func(pushed.Standing)) error {
 	_, lent := c.stream.Log()
 	_ = c.conn.Send("XINFO", "GROUPS", c.plan.Stream) // Do tells of a failure
 	_ = c.conn.Send("XPENDING", c.plan.Stream, c.plan.Group)
@@ -55,7 +55,7 @@ func (c *consumer) survey(hear func(pushed.Standing)) error {
 	at := pushed.Standing{Life: oldestMarker(answers[2]), Next: max(lent, 1), Pending: text(pending, 1) != "", Drained: c.drained}
 	if _, listed := answers[2].([]any); listed && at.Life == "" {
 		if made, _ := redis.Bool(c.conn.Do("XGROUP", "CREATECONSUMER", c.plan.Stream, c.plan.Group, fmt.Sprint(marker, time.Now().UnixNano()))); made {
-			return c.survey(hear)
+			return c.checkBacklog(hear)
 		}
 	}
 	if at.Life == "" {

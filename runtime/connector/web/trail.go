@@ -66,7 +66,7 @@ func (t *trail) start(ctx context.Context, admission connector.Admission) (stop 
 func (t *trail) admit(ctx context.Context, group connector.Payloads) error {
 	weight := int64(min(groupBytes+group.Size()+64*len(group.Records), trailBytes))
 	if !t.room.TryAcquire(weight) {
-		t.config.Window.Hurry()
+		t.config.Limit.Hurry()
 		if err := t.room.Acquire(ctx, weight); err != nil {
 			return err
 		}

@@ -2,27 +2,27 @@ package holdings
 
 import (
 	"nervix/generated/revision"
-	"nervix/runtime/lookup"
+	"nervix/runtime/hashmap"
 	"nervix/runtime/node/operator"
 )
 
 // table is the content of a hash map, which is read again only when what it binds changes.
 type table struct {
 	inMemory
-	*lookup.Table
+	*hashmap.Table
 }
 
 // Table returns the content of a hash map.
-func (h *Holdings) Table(env *operator.Environment, plan *revision.HashMap) (*lookup.Table, error) {
+func (h *Holdings) Table(env *operator.Environment, plan *revision.HashMap) (*hashmap.Table, error) {
 	place := h.place(kindTable, plan.Name)
-	identity, err := lookup.Identity(env.Revision, plan)
+	identity, err := hashmap.Identity(env.Revision, plan)
 	if err != nil {
 		return nil, err
 	}
 	if held, exists := h.entries[place].(table); exists && held.Identity() == identity {
 		return held.Table, nil
 	}
-	loaded, err := lookup.Load(env.Revision, plan, env.Content)
+	loaded, err := hashmap.Load(env.Revision, plan, env.Content)
 	if err != nil {
 		return nil, err
 	}

@@ -21,7 +21,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
 	"nervix/runtime/guest"
-	"nervix/runtime/lookup"
+	"nervix/runtime/hashmap"
 	"nervix/runtime/node"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
@@ -124,7 +124,7 @@ func NewReplay(ctx context.Context, desired *revision.ExecutionRevision, config 
 }
 
 // Table returns the content of a hash map of the revision.
-func (r *Replay) Table(name string) *lookup.Table { return r.domain.Snapshot().Lookups[name].Table }
+func (r *Replay) Table(name string) *hashmap.Table { return r.domain.Snapshot().HashMaps[name].Table }
 
 // Now is the time of the clock; false before the first records or Advance.
 func (r *Replay) Now() (int64, bool) { return r.clock.Now(), r.begun }

@@ -118,7 +118,7 @@ func (n *ingestor) announce(a *arrivals, records int) {
 	if n.acknowledges() && !a.replayed {
 		a.root = ack.NewRoot(records, n.host.Env().Tracker)
 		a.root.Patient = a.File != nil && a.File.Patient
-		n.window.Add(a.root, a.size)
+		n.limit.Add(a.root, a.size)
 		n.follow(a.root, &a.Payloads)
 	}
 }

@@ -90,7 +90,7 @@ type ingestor struct {
 	turns chan struct{}
 
 	// window is that of the source. awaiting has the time in which it only waits for outcomes, as that of a sink.
-	window   ack.Window
+	limit    ack.Limit
 	awaiting *stopwatch.Watch
 
 	// unread counts the feeds of a replay that have more records, and misdated tells that it feeds a row whose time moves nothing.

@@ -82,7 +82,7 @@ func newPages(t *testing.T, changes ...func(*revision.ExecutionRevision)) *pages
 	})
 	require.NoError(t, err)
 	node.Link([]*node.Task{made.Task, window})
-	made.Progress().Survey()
+	made.Progress().CheckBacklog()
 	return p
 }
 

@@ -29,7 +29,7 @@ func TestWhichSourcesAJoinPauses(t *testing.T) {
 		ahead, none := message.SourcePause{Above: 9, Awaited: "slowest"}, message.SourcePause{Above: math.MaxInt64, Awaited: "slowest"}
 		require.Empty(t, paused("j", ahead), "it has no watermark")
 		n.progress.Resume(10)
-		n.progress.Survey()(nil)
+		n.progress.CheckBacklog()(nil)
 		require.Empty(t, paused("j", message.SourcePause{Above: 10, Awaited: "slowest"}))
 		require.Empty(t, paused("j", message.SourcePause{Above: 9, Awaited: n.host.Identity().Name}))
 		for _, n.plan.Quiesce = range []revision.Quiesce{{Mode: revision.QuiesceModeDrop}, {Mode: revision.QuiesceModeBuffer, Overflow: revision.OverflowNewest}} {

@@ -43,7 +43,7 @@ func (n *ingestor) follow(root *ack.Root, payloads *connector.Payloads) {
 
 func (n *ingestor) Start()                      { n.progress.Succeed() }
 func (n *ingestor) Progress() *watermark.Source { return n.progress }
-func (n *ingestor) Expect(wait time.Duration)   { n.window.Expect(wait) }
+func (n *ingestor) Expect(wait time.Duration)   { n.limit.Expect(wait) }
 
 func (n *ingestor) Mark(b *message.Barrier) {
 	switch {
@@ -159,16 +159,16 @@ func (n *ingestor) run(ctx context.Context) {
 // openWindow prepares the window of the source. It takes at most half of the memory that is free without it.
 func (n *ingestor) openWindow() {
 	n.awaiting = stopwatch.New()
-	n.window.Awaiting = func(on bool) {
+	n.limit.Awaiting = func(on bool) {
 		if on {
 			n.awaiting.Begin(message.OccupationSink)
 		} else {
 			n.awaiting.Begin(message.OccupationIdle)
 		}
 	}
-	if d := n.plan.Delivery; d.Mode == revision.AckModeParallel && d.Window == ack.ElasticWindow {
+	if d := n.plan.Delivery; d.Mode == revision.AckModeParallel && d.Window == ack.ElasticMax {
 		budget := n.host.Env().Budget
-		n.window.Free = func() int64 { return min(budget.Free(), node.MostStaged) }
+		n.limit.Free = func() int64 { return min(budget.Free(), node.MostStaged) }
 	}
 }
 

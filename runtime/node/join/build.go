@@ -41,7 +41,7 @@ func New(host operator.Host, b operator.Builder, plan *revision.Join, leftInputs
 	}
 	j.gauges.open(host.Env(), host.Identity())
 	j.gauges.notices = b.Notices()
-	j.planWish()
+	j.planWaiting()
 	return j
 }
 

@@ -45,9 +45,9 @@ type join struct {
 	// committing the time of the next look at their logs.
 	started, deletionsSince, committing int64
 
-	wish    operator.Wish
-	slowest [2]string
-	gauges  gauges
+	waitingFor operator.WaitingFor
+	slowest    [2]string
+	gauges     gauges
 }
 
 // programs are what a hot change replaces.
@@ -188,7 +188,7 @@ func (j *join) store(ctx context.Context, r *operator.Rows, key []arrow.Array, d
 			rows.Remove(loser)
 		}
 	}
-	j.wish.Rows[j.side] += uint64(r.Count())
+	j.waitingFor.Rows[j.side] += uint64(r.Count())
 	j.failArrivals(ctx, r, &program.Result{Errors: failed})
 }
 
@@ -256,7 +256,7 @@ func (j *join) compact() {
 func (j *join) settle() {
 	j.ledger.Settle()
 	j.taken = j.taken && j.rows[left].Len() > 0
-	j.planWish()
+	j.planWaiting()
 	j.show()
 }
 

@@ -59,7 +59,7 @@ func (g *gauges) add(families *metric.Families, s operator.JoinStanding) {
 	g.added = s
 }
 
-// ampleBuffer is the size of operator.Wish.Ample.
+// ampleBuffer is the size of operator.WaitingFor.Ample.
 const ampleBuffer = 8 << 20
 
 // bufferLimit is an eighth of the memory, divided among the partitions of a step on this node; 0 for none.
@@ -83,9 +83,9 @@ func (j *join) show() {
 		shares[right] = shares[right] / rights * (rights - s.Keys) // versions are taken to be alike in size
 	}
 	s.BufferRows, s.BufferBytes = s.Waiting+rights-s.Keys, shares[left]+shares[right]
-	j.wish.Ample = s.BufferBytes > ampleBuffer
-	if j.wish.Over, j.wish.Larger = s.Limit > 0 && s.BufferBytes > s.Limit, left; shares[right] > shares[left] {
-		j.wish.Larger = right
+	j.waitingFor.Ample = s.BufferBytes > ampleBuffer
+	if j.waitingFor.Over, j.waitingFor.Larger = s.Limit > 0 && s.BufferBytes > s.Limit, left; shares[right] > shares[left] {
+		j.waitingFor.Larger = right
 	}
 	switch {
 	case s.Waiting == 0:

@@ -11,7 +11,7 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// none is no time yet. end is the time after all input, and that of a wish for nothing.
+// none is no time yet. end is the time after all input, and that of a waitingFor for nothing.
 const none, end = watermark.None, int64(math.MaxInt64)
 
 // behind returns the time that lies a span before another. Nothing lies behind the end.
@@ -26,7 +26,7 @@ func (j *join) Deadline() (int64, bool) {
 	if j.unfinished {
 		return math.MinInt64, !j.braked()
 	}
-	due, pending := j.host.Sides().Deadline(&j.wish)
+	due, pending := j.host.Sides().Deadline(&j.waitingFor)
 	if own := j.nextForgetting(); own != end && (!pending || own < due) {
 		return own, true
 	}
@@ -35,7 +35,7 @@ func (j *join) Deadline() (int64, bool) {
 
 func (j *join) Tick(ctx context.Context, now int64) bool {
 	sides := j.host.Sides()
-	read := sides.Read(now, &j.wish)
+	read := sides.Read(now, &j.waitingFor)
 	for side := range read {
 		j.times[side], j.slowest[side] = max(j.times[side], read[side].Time), read[side].Slowest
 	}
@@ -108,14 +108,14 @@ func (j *join) nextForgetting() int64 {
 	return min(j.committing, clock.Add(max(j.deletionsSince, j.started), j.host.DomainTime(table.DeletionMemory)))
 }
 
-// planWish finds the next times of the sides that would change something.
-func (j *join) planWish() {
-	plan, wish := j.plan, &j.wish
-	wish.Time, wish.CaughtUp, wish.Latest, j.deletionsSince = [2]int64{end, end}, end, j.latest, end
+// planWaiting finds the next times of the sides that would change something.
+func (j *join) planWaiting() {
+	plan, waitingFor := j.plan, &j.waitingFor
+	waitingFor.Time, waitingFor.CaughtUp, waitingFor.Latest, j.deletionsSince = [2]int64{end, end}, end, j.latest, end
 	await := func(time int64, sides ...int) {
 		for _, side := range sides {
 			if time > j.times[side] {
-				wish.Time[side] = min(wish.Time[side], time)
+				waitingFor.Time[side] = min(waitingFor.Time[side], time)
 			}
 		}
 	}
@@ -142,7 +142,7 @@ func (j *join) planWish() {
 		}
 	case revision.JoinMatchLatest:
 		if first != 0 {
-			wish.CaughtUp = clock.Sub(at+1, plan.MaxLag)
+			waitingFor.CaughtUp = clock.Sub(at+1, plan.MaxLag)
 		}
 		if at, pending := j.table.NextEnding(); pending {
 			j.deletionsSince = at

@@ -40,10 +40,10 @@ type Environment struct {
 	Replayed bool
 	// Budget counts what the nodes hold, and pauses ingestors; nil does neither.
 	Budget *budget.Budget
-	// Relays, Branches and Lookups are indexed as in the revision.
+	// Relays, Branches and HashMaps are indexed as in the revision.
 	Relays     []*relay.Relay
 	Branches   []*branch.Registry
-	Lookups    []*Lookup
+	HashMaps   []*HashMap
 	Connectors connector.Registry
 	// HostIdentity is nil outside a server.
 	HostIdentity connector.HostIdentity

@@ -11,9 +11,9 @@ const (
 // Sides tells a join how far its two sides have come, and pauses their sources. It sends the barriers.
 type Sides interface {
 	// Deadline returns the next time at which Read has work. The arrival of a barrier wakes the task, which asks again.
-	Deadline(wish *Wish) (int64, bool)
+	Deadline(waitingFor *WaitingFor) (int64, bool)
 	// Read takes in the barriers that have arrived and sends those that are due. Every row that the result covers has been processed.
-	Read(now int64, wish *Wish) [2]SideTime
+	Read(now int64, waitingFor *WaitingFor) [2]SideTime
 	// Dated reports whether all sources of a side have TIMESTAMP AT.
 	Dated(side int) bool
 	// Latest returns the latest time that each source has read, by the hash of its name. The join saves them.
@@ -34,8 +34,8 @@ type SideTime struct {
 	Slowest string
 }
 
-// Wish is what a join waits for. Times are math.MaxInt64 where it waits for none.
-type Wish struct {
+// WaitingFor is what a join waits for. Times are math.MaxInt64 where it waits for none.
+type WaitingFor struct {
 	// Time has the least time of each side at which the join would release or forget a row.
 	Time [2]int64
 	// CaughtUp is the least such time of the right side at which LATEST would release a row.

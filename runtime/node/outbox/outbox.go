@@ -261,7 +261,7 @@ func (o *Outbox) Next(durable uint64, mayRepeat bool) (next Staged, found bool) 
 }
 
 // Attempt returns the rows of a result that are not taken yet, with new shares, which a window learns of. settled is called when they are.
-func (o *Outbox) Attempt(r *Result, window *ack.Window, settled func()) *batch.Batch {
+func (o *Outbox) Attempt(r *Result, window *ack.Limit, settled func()) *batch.Batch {
 	rows, left, log := new(*r.Rows), r.Left, o.logOf(r)
 	if left != nil {
 		rows = rows.Take(left)

@@ -101,7 +101,7 @@ func (s *source) lose(ctx context.Context, f *openFile) error {
 // deliver admits the next records of a file, as the window of MODE lets it.
 func (s *source) deliver(ctx context.Context, f *openFile, group file.Group, damage error) error {
 	for len(group.Lines) > 0 {
-		if err := cmp.Or(s.land(false), context.Cause(ctx)); err != nil {
+		if err := cmp.Or(s.collect(false), context.Cause(ctx)); err != nil {
 			return err
 		}
 		if time.Since(s.saved) >= saveInterval {
@@ -109,12 +109,12 @@ func (s *source) deliver(ctx context.Context, f *openFile, group file.Group, dam
 				return err
 			}
 		}
-		room := s.flights.Room()
+		room := s.inFlight.Room()
 		if room == 0 {
 			continue
 		}
 		count := min(max(room, s.most), len(group.Lines))
-		part := &connector.FilePart{Path: f.Name, Lines: group.Lines[:count], Unordered: !s.plan.InTimeOrder, Patient: s.flights.Ahead, Damage: damage}
+		part := &connector.FilePart{Path: f.Name, Lines: group.Lines[:count], Unordered: !s.plan.InTimeOrder, Patient: s.inFlight.Ahead, Damage: damage}
 		payloads := connector.Payloads{File: part, Log: s.ledger.log, Offset: f.First + f.sent, Arrived: time.Now().UnixNano()}
 		if group.Record != nil {
 			payloads.Record = group.Record.NewSlice(0, int64(count))
@@ -128,7 +128,7 @@ func (s *source) deliver(ctx context.Context, f *openFile, group file.Group, dam
 				err = held.Wait(ctx)
 			}
 		} else if err == nil {
-			s.flights.Add(ctx, attempt)
+			s.inFlight.Add(ctx, attempt)
 			f.sent, group = f.sent+int64(count), group.From(count)
 		}
 		if err != nil {
@@ -138,10 +138,10 @@ func (s *source) deliver(ctx context.Context, f *openFile, group file.Group, dam
 	return nil
 }
 
-// land takes outcomes as Flights.Land does, settles the records before the first failure, and returns that.
-func (s *source) land(all bool) (cause error) {
+// collect takes outcomes as InFlight.Collect does, settles the records before the first failure, and returns that.
+func (s *source) collect(all bool) (cause error) {
 	var done int64
-	s.flights.Land(all, func(err error) {
+	s.inFlight.Collect(all, func(err error) {
 		if cause = cmp.Or(cause, err); cause == nil {
 			done++
 		}

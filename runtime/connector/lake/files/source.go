@@ -45,7 +45,7 @@ type source struct {
 	admission connector.Admission
 	ledger    *ledger // nil until it is loaded
 	saved     time.Time
-	flights   *connector.Flights
+	inFlight  *connector.InFlight
 	// most bounds the records of a group.
 	most   int
 	buffer []byte
@@ -98,14 +98,14 @@ func (f Folders) Open(_ context.Context, config connector.SourceConfig) (connect
 		return nil, err
 	}
 	delivery := config.Delivery
-	ahead := delivery.Mode == revision.AckModeParallel && delivery.Window == ack.ElasticWindow
+	ahead := delivery.Mode == revision.AckModeParallel && delivery.Window == ack.ElasticMax
 	if ahead {
 		delivery.Window, s.most = openRecords, math.MaxInt
 	}
-	s.flights = connector.NewFlights(delivery, config.Window)
-	s.flights.Ahead = ahead
+	s.inFlight = connector.NewInFlight(delivery, config.Limit)
+	s.inFlight.Ahead = ahead
 	config.Progress.List() // a predecessor may have finished
-	config.Progress.Doubt()
+	config.Progress.BacklogUnknown()
 	return s, nil
 }
 
@@ -119,7 +119,7 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	for {
 		failed, err := s.follow(ctx)
 		if s.ledger != nil {
-			_ = s.land(true) // what has not succeeded comes again
+			_ = s.collect(true) // what has not succeeded comes again
 			s.ledger.retreat()
 			last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastSave)
 			_ = s.ledger.save(last) // or else settled records come again too
@@ -194,10 +194,10 @@ func (s *source) rest(ctx context.Context, pause time.Duration) error {
 		if err := s.save(ctx); err != nil {
 			return err
 		}
-		if clock.Sleep(s.flights.Until(ctx), time.Until(until)) || ctx.Err() != nil {
+		if clock.Sleep(s.inFlight.Until(ctx), time.Until(until)) || ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		if err := s.land(false); err != nil {
+		if err := s.collect(false); err != nil {
 			return err
 		}
 	}
@@ -217,7 +217,7 @@ func (s *source) finish(ctx context.Context) error {
 
 // drain returns when every record that is on its way is settled, and that is saved.
 func (s *source) drain(ctx context.Context) error {
-	if err := s.land(true); err != nil {
+	if err := s.collect(true); err != nil {
 		return err
 	}
 	return s.save(ctx)

@@ -1,4 +1,4 @@
-package lookup_test
+package hashmap_test
 
 import (
 	"encoding/json"
@@ -18,7 +18,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/lookup"
+	"nervix/runtime/hashmap"
 )
 
 // directory is a library whose every version lies in one place.
@@ -47,16 +47,16 @@ func fields(format revision.FieldFormat, id revision.WireType, rfc3339 bool) *re
 	}}
 }
 
-func load(t require.TestingT, from *revision.ExecutionRevision, file []byte) (*lookup.Table, error) {
+func load(t require.TestingT, from *revision.ExecutionRevision, file []byte) (*hashmap.Table, error) {
 	place, err := os.MkdirTemp("", "lookup")
 	require.NoError(t, err)
 	defer os.RemoveAll(place)
 	require.NoError(t, os.WriteFile(filepath.Join(place, "records"), file, 0o600))
-	return lookup.Load(from, &from.HashMaps[0], directory(place))
+	return hashmap.Load(from, &from.HashMaps[0], directory(place))
 }
 
 // label returns the label of a key; false when the key has no record.
-func label(table *lookup.Table, key string) (any, bool) {
+func label(table *hashmap.Table, key string) (any, bool) {
 	entry := int(table.Find([]byte(key)))
 	if entry == table.Entries() {
 		return nil, false
@@ -145,7 +145,7 @@ func TestKeysOfEveryKind(t *testing.T) {
 			require.NoError(t, err)
 			_, known := label(table, test.key)
 			require.True(t, known)
-			require.Equal(t, test.key, lookup.Key(test.kind, test.value))
+			require.Equal(t, test.key, hashmap.Key(test.kind, test.value))
 		})
 	}
 }
@@ -196,7 +196,7 @@ func TestLoadRefusals(t *testing.T) {
 		require.ErrorIs(t, err, cause, file)
 		require.ErrorContains(t, err, "hash map 'known' cannot take record 2 of file 'records'", "the first fault counts")
 	}
-	_, err := lookup.Load(from, &from.HashMaps[0], directory(t.TempDir()))
+	_, err := hashmap.Load(from, &from.HashMaps[0], directory(t.TempDir()))
 	require.ErrorIs(t, err, failure.CodeUnknownResourceFile)
 }
 
@@ -205,7 +205,7 @@ func TestIdentity(t *testing.T) {
 	identity := func(change func(*revision.ExecutionRevision)) [32]byte {
 		from := plan(datatype.KindString, fields(revision.FieldFormatJson, revision.WireTypeString, false))
 		change(from)
-		sum, err := lookup.Identity(from, &from.HashMaps[0])
+		sum, err := hashmap.Identity(from, &from.HashMaps[0])
 		require.NoError(t, err)
 		return sum
 	}

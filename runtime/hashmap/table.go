@@ -1,4 +1,4 @@
-package lookup
+package hashmap
 
 import (
 	"github.com/apache/arrow-go/v18/arrow"

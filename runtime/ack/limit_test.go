@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestAWindowGrowsWithinItsMemoryWhileACommitIsAhead(t *testing.T) {
-	w := &Window{Free: func() int64 { return 1 << 20 }}
+func TestALimitGrowsWithinItsMemoryWhileACommitIsAhead(t *testing.T) {
+	w := &Limit{Free: func() int64 { return 1 << 20 }}
 	w.Expect(shortWait)
 	require.False(t, w.Grows())
 	w.Expect(time.Minute)
@@ -21,7 +21,7 @@ func TestAWindowGrowsWithinItsMemoryWhileACommitIsAhead(t *testing.T) {
 }
 
 func TestHurryReachesOnlyTheHoldersOfOpenRows(t *testing.T) {
-	w, woken := &Window{}, 0
+	w, woken := &Limit{}, 0
 	w.Expect(time.Minute)
 	rows := func() Set {
 		root := NewRoot(2, nil)
