@@ -9,8 +9,8 @@ import (
 	"nervix/controlplane/planner"
 	"nervix/generated/model"
 	"nervix/runtime/columnar"
-	"nervix/runtime/node"
 	"nervix/runtime/node/wasm"
+	"nervix/runtime/node/wasmprocessor"
 )
 
 var resetCauses = map[wasm.Cause]string{wasm.ByStatement: "statement", wasm.ByGuest: "guest", wasm.ByRejection: "rejected state"}
@@ -61,7 +61,7 @@ type branchState struct {
 	Bytes      int    `json:"bytes"`
 }
 
-func guestStateOf(shown *node.GuestInspection) *guestState {
+func guestStateOf(shown *wasmprocessor.Inspection) *guestState {
 	state := &guestState{
 		Identifier: shown.Identifier, Reusable: shown.Reusable, Instances: shown.Instances, MostFuel: shown.MostFuel, StaleRows: shown.Stale,
 		Branches: shown.Branches, Largest: make([]branchState, len(shown.Largest)),

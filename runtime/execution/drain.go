@@ -14,6 +14,7 @@ import (
 	"nervix/runtime/forward"
 	"nervix/runtime/interconnect"
 	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 )
@@ -70,10 +71,10 @@ func empty(ctx context.Context, tasks []*node.Task) {
 	rounds(ctx, func() (uint64, bool) { return flushRound(ctx, tasks) }, func(busy bool) bool { return busy })
 }
 
-// drain empties the graph on all nodes at the barrier. Rows that wait for materialized state fail; see node.Draining.
+// drain empties the graph on all nodes at the barrier. Rows that wait for materialized state fail; see operator.Draining.
 // A batch between two nodes keeps its outlet busy until it counts at the inlet, so no round misses it.
 func (d *Domain) drain(ctx context.Context, barrier pause.Barrier, phase machine.DrainState) {
-	defer during(d.snapshot.Load().Tasks, node.Draining)()
+	defer during(d.snapshot.Load().Tasks, operator.Draining)()
 	rounds(ctx, func() (uint64, bool) { return flushRound(ctx, d.all()) }, func(busy bool) bool { return barrier.Wait(ctx, phase, busy) })
 	if barrier.Detached() {
 		d.flushAcross(ctx) // it would otherwise end before the rows of the others have come

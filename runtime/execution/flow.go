@@ -6,6 +6,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/node"
+	"nervix/runtime/node/kinds"
 	"nervix/runtime/partition"
 )
 
@@ -19,9 +20,9 @@ type flow struct {
 	latest bool
 	// states are the relays whose materialized state it reads.
 	states []string
-	// dated tells an ingestor with TIMESTAMP AT, and redates is node.Redates.
+	// dated tells an ingestor with TIMESTAMP AT, and redates is the answer of operator.Kind.Redates.
 	dated, redates bool
-	// wait and onward are those of node.WaitOf.
+	// wait and onward are those of kinds.WaitOf.
 	wait   time.Duration
 	onward bool
 }
@@ -30,8 +31,8 @@ type flow struct {
 func flowsOf(r *revision.ExecutionRevision) (list []flow) {
 	for i := range r.Nodes {
 		if f := revision.VisitPlan[*flow](r.Nodes[i].Plan, flowOf{r}); f != nil {
-			f.identity, f.redates = r.Nodes[i].Identity, node.Redates(r.Nodes[i].Plan)
-			f.wait, f.onward = node.WaitOf(r.Nodes[i].Plan)
+			f.identity = r.Nodes[i].Identity
+			f.wait, f.onward = kinds.WaitOf(r.Nodes[i].Plan)
 			list = append(list, *f)
 		}
 	}
@@ -52,13 +53,14 @@ func (s flowOf) VisitIngestor(plan *revision.Ingestor) *flow {
 }
 
 func (s flowOf) VisitProcessor(plan *revision.Processor) *flow {
-	f := &flow{from: s.consumed(plan.Inputs), to: s.targets(plan.Routes), states: s.read(plan.States)}
+	kind := kinds.Of(plan)
+	f := &flow{from: s.consumed(plan.Inputs), to: s.targets(plan.Routes), states: s.read(plan.States), redates: kind.Redates()}
 	f.left = f.from
 	join, joins := plan.Operation.(*revision.Join)
 	if joins {
 		f.left, f.right, f.latest = s.consumed(plan.Inputs[:join.Right]), s.consumed(plan.Inputs[join.Right:]), join.Match == revision.JoinMatchLatest
 	}
-	for _, side := range node.SideRelays(plan.Operation) {
+	for _, side := range kind.SideRelays() {
 		f.to = append(f.to, s.names(side)...)
 	}
 	return f

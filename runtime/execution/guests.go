@@ -9,6 +9,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/guest"
 	"nervix/runtime/node"
+	"nervix/runtime/node/wasmprocessor"
 	"nervix/runtime/pause"
 	"nervix/runtime/store/content"
 )
@@ -25,7 +26,7 @@ func (h *Host) CompileGuest(ctx context.Context, domain string, version revision
 func (d *Domain) tryReset(ctx context.Context, scope pause.Scope) error {
 	until := time.Now().Add(min(resetWait, d.config.GateTimeout/2))
 	for _, found := range d.Snapshot().running(revision.Identity{Kind: revision.NodeKindWasmProcessor, Name: scope.Reset}) {
-		err := found.task.TryReset(ctx, scope.Branch, until)
+		err := wasmprocessor.TryReset(ctx, found.task.Transform(), scope.Branch, until)
 		if err != nil && ctx.Err() != nil {
 			err = d.late(scope, ctx.Err())
 		}
@@ -42,15 +43,15 @@ func (h *Host) awaitResets(ctx context.Context, tasks []*node.Task) error {
 	defer cancel()
 	var faults []error
 	for _, task := range tasks {
-		faults = append(faults, task.AwaitResets(ctx))
+		faults = append(faults, wasmprocessor.AwaitResets(ctx, task.Transform()))
 	}
 	return errors.Join(faults...)
 }
 
 // InspectGuest returns what a WASM processor shows; nil unless it runs here.
-func (s *Snapshot) InspectGuest(identity revision.Identity) (all *node.GuestInspection) {
+func (s *Snapshot) InspectGuest(identity revision.Identity) (all *wasmprocessor.Inspection) {
 	for _, found := range s.running(identity) {
-		all = all.With(found.task.InspectGuest())
+		all = all.With(wasmprocessor.Inspect(found.task.Transform()))
 	}
 	return all
 }

@@ -77,9 +77,9 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 	for _, found := range parts {
 		task := found.task
 		i.Running = s.Revision.Mode == revision.BuildModeRunning
-		i.Queued, i.Pending, i.Waiting, i.Late = i.Queued+task.Queued(), i.Pending+task.Pending(), i.Waiting+task.Waiting(), i.Late+task.Late()
+		i.Queued, i.Pending, i.Waiting, i.Late = i.Queued+task.Queued(), i.Pending+task.Pending(), i.Waiting+task.Waiting(), i.Late+task.Readings().Late.Load()
 		i.States = addWaits(i.States, task.StateWaits())
-		i.Watermark = earlier(i.Watermark, task.Watermark())
+		i.Watermark = earlier(i.Watermark, task.Readings().Watermark.Load())
 		i.Skipped += task.Skipped()
 		i.Join = addJoins(i.Join, joinOf(task))
 		if i.Readiness == nil || i.Readiness.Err == nil { // a connection that fails is the one to show

@@ -13,6 +13,7 @@ import (
 	"nervix/runtime/forward"
 	"nervix/runtime/node"
 	"nervix/runtime/node/ingest"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 )
@@ -21,7 +22,7 @@ import (
 func (d *Domain) pauseAll(ctx context.Context, barrier pause.Barrier) (resume func(), err error) {
 	defer d.beginDrain(barrier)()
 	release := holdAll(d.steps.ingestors(), metric.HoldDomainPause)
-	proceed := during(d.snapshot.Load().Tasks, node.Paused)
+	proceed := during(d.snapshot.Load().Tasks, operator.Paused)
 	d.drain(ctx, barrier, machine.DrainStatePausing)
 	return func() {
 		proceed()
@@ -69,15 +70,15 @@ func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, scope pause.S
 	}
 	release := holdAll(feeding, hold)
 	current.divert(forced, true)
-	defer during(current.consumersOf(current.reached(parts)...), node.Unblocking)()
+	defer during(current.consumersOf(current.reached(parts)...), operator.Unblocking)()
 	// What steps retain stays with them: it would meet a gate.
-	proceed := during(retaining, node.Retaining)
+	proceed := during(retaining, operator.Retaining)
 	for _, task := range publishing {
-		task.SetMode(node.Retaining, false) // no successor on another node could take it over
+		task.SetMode(operator.Retaining, false) // no successor on another node could take it over
 	}
-	thaw := during(current.tasks(func(f flow) bool { return overlap(f.from, parts) && overlap(f.to, parts) }), node.Frozen)
+	thaw := during(current.tasks(func(f flow) bool { return overlap(f.from, parts) && overlap(f.to, parts) }), operator.Frozen)
 	generators := current.tasks(func(f flow) bool { return f.identity.Kind == revision.NodeKindGenerator && f.begins(parts) })
-	generate := during(generators, node.Suspended)
+	generate := during(generators, operator.Suspended)
 	p := &entityPause{relays: relays}
 	p.end = sync.OnceFunc(func() {
 		p.ended.Store(true)
@@ -118,7 +119,7 @@ func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, f
 		for _, task := range current.tasks(func(f flow) bool { return overlap(f.to, parts) }) {
 			if !retains[task] && slices.Contains(publishing, task) {
 				retains[task] = true
-				task.SetMode(node.Retaining, true)
+				task.SetMode(operator.Retaining, true)
 				if err := task.Flush(ctx); err != nil {
 					return err
 				}

@@ -8,7 +8,8 @@ import (
 	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/forward"
-	"nervix/runtime/node"
+	"nervix/runtime/node/kinds"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 )
 
@@ -23,7 +24,7 @@ type layout struct {
 	placed []revision.Node
 	shared map[revision.Identity]bool
 	flows  []flow
-	needs  map[revision.Identity]node.Needs
+	needs  map[revision.Identity]operator.Needs
 	// producers and consumers are the flows at each relay. Readers of its state are not listed.
 	producers, consumers map[string][]*flow
 	// parts has the partitions of each declared step and relay. One that is not divided is its own.
@@ -33,7 +34,7 @@ type layout struct {
 func newLayout(peers *Peers, desired *revision.ExecutionRevision) *layout {
 	l := &layout{
 		self: peers.port.Self(), domain: desired.Domain, flows: flowsOf(desired), owners: map[string]string{},
-		hosts: map[revision.Identity][]string{}, needs: map[revision.Identity]node.Needs{},
+		hosts: map[revision.Identity][]string{}, needs: map[revision.Identity]operator.Needs{},
 		placed: peers.placed(desired), shared: map[revision.Identity]bool{},
 		producers: map[string][]*flow{}, consumers: map[string][]*flow{}, parts: map[revision.Identity][]revision.Identity{},
 	}
@@ -43,7 +44,7 @@ func newLayout(peers *Peers, desired *revision.ExecutionRevision) *layout {
 	}
 	for i := range desired.Nodes {
 		planned := &desired.Nodes[i]
-		l.hosts[planned.Identity], l.needs[planned.Identity] = []string{l.self}, node.NeedsOf(planned.Plan)
+		l.hosts[planned.Identity], l.needs[planned.Identity] = []string{l.self}, kinds.NeedsOf(planned.Plan)
 		declared := partition.Step(planned.Identity)
 		l.parts[declared] = append(l.parts[declared], planned.Identity)
 	}
@@ -189,7 +190,7 @@ func walk(relays []string, at map[string][]*flow, on func(*flow) []string) {
 }
 
 // needsBehind returns what the steps downstream of a relay need.
-func (l *layout) needsBehind(relay string) (needs node.Needs) {
+func (l *layout) needsBehind(relay string) (needs operator.Needs) {
 	walk([]string{relay}, l.consumers, func(f *flow) []string {
 		if needs |= l.needs[f.identity]; f.redates {
 			return nil

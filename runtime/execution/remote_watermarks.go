@@ -11,6 +11,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
 	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 	"nervix/runtime/watermark"
 )
@@ -86,7 +87,7 @@ func (d *Domain) watchSources(ctx context.Context) {
 			round.Go(func() { d.askSources(ctx, s.Revision.Domain, host, of) })
 		}
 		round.Wait()
-		clock.Sleep(ctx, node.RemoteInterval)
+		clock.Sleep(ctx, operator.RemoteInterval)
 		select {
 		case <-d.sourcesRead:
 			unread = 0
@@ -124,7 +125,7 @@ func (d *Domain) askSources(ctx context.Context, domain, host string, of map[str
 		question.Sources = append(question.Sources, remote.Question())
 	}
 	var answers []message.SourceProgress
-	ctx, cancel := context.WithTimeout(ctx, 2*node.RemoteInterval)
+	ctx, cancel := context.WithTimeout(ctx, 2*operator.RemoteInterval)
 	defer cancel()
 	if answer, err := interconnect.Call(ctx, d.config.Peers.port.Hub(), host, operation.SourceProgress, question); err == nil {
 		answers = answer.Sources

@@ -82,6 +82,7 @@ func TestDroppedWindowsAreReported(t *testing.T) {
 	for name, change := range map[string]func(*revision.ExecutionRevision) revision.Change{
 		"another meaning": func(r *revision.ExecutionRevision) revision.Change {
 			r.Nodes[2].Plan.(*revision.Processor).Operation.(*revision.WindowProcessor).StateFingerprint = []byte("other")
+			r.Nodes[2].State = &revision.StateMeaning{Text: "other"}
 			return &revision.Install{}
 		},
 		"purged": func(r *revision.ExecutionRevision) revision.Change {

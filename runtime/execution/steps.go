@@ -8,6 +8,7 @@ import (
 	"nervix/runtime/node"
 	"nervix/runtime/node/emit"
 	"nervix/runtime/node/ingest"
+	"nervix/runtime/node/kinds"
 	"nervix/runtime/node/operator"
 )
 
@@ -111,7 +112,7 @@ func (p preparation) VisitIngestor(plan *revision.Ingestor) error {
 }
 
 func (p preparation) VisitProcessor(plan *revision.Processor) error {
-	made, err := node.NewProcessor(p.env, p.planned, plan)
+	made, err := node.NewProcessor(p.env, p.planned, plan, kinds.Of(plan))
 	if err == nil {
 		p.into[p.planned.Identity] = step{task: made}
 	}

@@ -13,6 +13,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/execution/subscriptions"
 	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/pause"
 	"nervix/runtime/store/nodestate"
 )
@@ -28,7 +29,7 @@ func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.D
 	d.beginDrain(barrier)
 	rebuilt := errors.Is(reason, subscriptions.ErrRebuilt)
 	if rebuilt {
-		during(d.snapshot.Load().Tasks, node.Retaining)
+		during(d.snapshot.Load().Tasks, operator.Retaining)
 	}
 	for identity, s := range d.steps {
 		if s.emitter != nil {
@@ -36,7 +37,7 @@ func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.D
 		}
 	}
 	// Sources may stand behind rows that wait for state, and are waited for before the drain.
-	during(d.snapshot.Load().Tasks, node.Stopping)
+	during(d.snapshot.Load().Tasks, operator.Stopping)
 	d.closeIntakes(false)
 	// A pause that is engaged would hold what is drained.
 	for name := range d.snapshot.Load().Relays {
@@ -83,7 +84,7 @@ func (d *Domain) drainForGood(ctx context.Context, barrier pause.Barrier) {
 	}
 	d.drain(ctx, barrier, machine.DrainStateStopping)
 	// Sources and subscribers take time to end. What a timer emitted meanwhile would end with the tasks.
-	during(s.Tasks, node.Frozen)
+	during(s.Tasks, operator.Frozen)
 	d.drain(ctx, barrier, machine.DrainStateFreezing)
 	_ = d.held.Save(ctx, func(c *nodestate.Checkpointer) bool { return c.Part.Urgent() != nil }) // what sources wait for
 	d.drain(ctx, barrier, machine.DrainStateSettling)
@@ -105,7 +106,7 @@ func (d *Domain) closeIntakes(drained bool) {
 }
 
 // during puts tasks into a mode until the returned function is called.
-func during(tasks []*node.Task, mode node.Mode) (end func()) {
+func during(tasks []*node.Task, mode operator.Mode) (end func()) {
 	set := func(on bool) {
 		for _, task := range tasks {
 			task.SetMode(mode, on)

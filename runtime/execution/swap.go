@@ -12,7 +12,9 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/execution/holdings"
 	"nervix/runtime/node"
+	"nervix/runtime/node/kinds"
 	"nervix/runtime/node/operator"
+	"nervix/runtime/node/wasmprocessor"
 	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 )
@@ -108,13 +110,13 @@ func (d *Domain) adoptNode(ctx context.Context, env *operator.Environment, plann
 	}
 	switch plan := planned.Plan.(type) {
 	case *revision.Processor:
-		next, err := node.NewProcessor(env, planned, plan)
+		next, err := node.NewProcessor(env, planned, plan, kinds.Of(plan))
 		if err != nil {
 			return false, err
 		}
 		queued, cancel := context.WithTimeout(ctx, resetWait)
 		defer cancel()
-		running.task.PrecedeResets(queued, next)
+		wasmprocessor.PrecedeResets(queued, running.task.Transform(), next.Transform())
 		return running.task.Adopt(next), nil
 	case *revision.Emitter:
 		running.emitter.AdoptFlush(plan)

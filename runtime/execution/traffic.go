@@ -47,9 +47,9 @@ func (s *Snapshot) Traffic() (nodes []message.NodeReading, branches []message.Br
 // addWindow adds one partition of a window processor to a reading, which may be nil.
 func addWindow(sum *message.WindowReading, task *node.Task) *message.WindowReading {
 	sum = cmp.Or(sum, &message.WindowReading{Now: task.Now()})
-	sum.Late += uint64(task.Late())
-	sum.Watermark = earlier(sum.Watermark, task.Watermark())
-	sum.Closes = earlier(sum.Closes, task.Closes())
+	sum.Late += uint64(task.Readings().Late.Load())
+	sum.Watermark = earlier(sum.Watermark, task.Readings().Watermark.Load())
+	sum.Closes = earlier(sum.Closes, task.Readings().Closes.Load())
 	return sum
 }
 
@@ -59,7 +59,7 @@ func (s *Snapshot) kept(identity revision.Identity) (keys int) {
 		return s.Retained(identity)
 	}
 	for _, found := range s.running(identity) {
-		keys += found.task.Remembers()
+		keys += int(found.task.Readings().Keys.Load())
 	}
 	return keys
 }

@@ -1,22 +1,12 @@
 package node
 
 import (
-	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/node/operator"
 )
 
 // A source delivers a record again once it has failed or was given up. Nodes that retain rows therefore drop
 // the abandoned copy before it takes part in a result: the record would count twice otherwise.
-
-// dismiss settles a share if it is abandoned, and reports whether it was. The share fails, so that a deduplicator
-// upstream takes its key back.
-func dismiss(share ack.Share) bool {
-	if !share.Abandoned() {
-		return false
-	}
-	share.Resolve(ack.ErrStopped)
-	return true
-}
 
 // withoutAbandoned dismisses the abandoned rows of a batch and returns the others, which may be none.
 func (h *Host) withoutAbandoned(b *batch.Batch) *batch.Batch {
@@ -25,7 +15,7 @@ func (h *Host) withoutAbandoned(b *batch.Batch) *batch.Batch {
 	}
 	kept := make([]int32, 0, b.Rows)
 	for row := range b.Rows {
-		if dismiss(b.Acks.Row(row)) {
+		if operator.Dismiss(b.Acks.Row(row)) {
 			b.Acks.Remove(row)
 		} else {
 			kept = append(kept, int32(row))

@@ -115,7 +115,7 @@ func (t *Task) sameStructure(next *Task) bool {
 
 // adopt takes over programs and policies; pending rows stay and are judged by the new policy.
 func (o *output) adopt(next *output) {
-	o.construct, o.keys, o.ranking = next.construct, next.keys, next.ranking
+	o.construct, o.keys = next.construct, next.keys
 	o.failed.policy, o.failed.count = next.failed.policy, next.failed.count
 	if o.failed.send != nil {
 		o.failed.send.construct, o.failed.send.partial = next.failed.send.construct, next.failed.send.partial

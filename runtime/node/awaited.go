@@ -6,6 +6,7 @@ import (
 
 	"nervix/generated/message"
 	"nervix/runtime/ack"
+	"nervix/runtime/node/operator"
 )
 
 // awaited lets a processor start before its state has come from another node. Its inboxes fill meanwhile, so its
@@ -53,7 +54,7 @@ func (t *Task) awaitState(ctx context.Context) bool {
 		if ctx.Err() != nil {
 			return false
 		}
-		if t.in(Unblocking | Retaining | Draining) {
+		if t.in(operator.Emptying) {
 			t.giveUpQueued(ctx)
 		}
 		if asked != nil {

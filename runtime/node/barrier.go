@@ -5,7 +5,6 @@ import (
 	"sync"
 	"time"
 
-	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
@@ -21,16 +20,12 @@ import (
 // The task that it visits owns it.
 type barrier struct {
 	hops []hop // that are left; the last one is its sender, or an outlet on its way
-	// Barrier is what it has learnt so far, and what goes to other cluster nodes. Windows that are not aligned only
+	// Probe has what it has learnt so far, and what goes to other cluster nodes. Windows that are not aligned only
 	// need to know that no row is still on its way.
-	message.Barrier
-	// cost is the time that it took to find Held.
-	cost time.Duration
+	operator.Probe
 
 	stage  int
 	fences []func() bool // of the stage
-	// arrived is read and written by its sender alone.
-	arrived bool
 	// done is closed at the arrival, unless it is nil.
 	done chan struct{}
 }
@@ -68,7 +63,8 @@ func (t *Task) passBarriers() {
 			return false
 		}
 		if b.hops, b.stage = b.hops[1:], 0; len(b.hops) == 0 {
-			if b.arrived = true; b.done != nil {
+			b.Arrived = true
+			if b.done != nil {
 				close(b.done)
 			}
 		} else {
@@ -108,7 +104,7 @@ func (b *barrier) source(t *Task) {
 	case !b.Aligned:
 	case originates:
 		origin.Mark(&b.Barrier)
-	case len(t.inputs) == 0 || t.redates():
+	case len(t.inputs) == 0 || t.redates:
 		b.Mark = min(b.Mark, t.env.Clock.Now()) // a generator, or a total
 	}
 }
@@ -131,7 +127,7 @@ func (b *barrier) retained(t *Task) {
 	if t.identity.Kind == revision.NodeKindWindowProcessor && t.identity.Name == b.Window && len(b.hops) > 1 {
 		return // a cycle through other cluster nodes has led back to the window
 	}
-	if t.env.Replayed && t.sortsAll() {
+	if t.env.Replayed && t.stateful == nil && t.awaitsEnd() { // it keeps rows back, and cannot tell their times
 		if b.Aligned {
 			b.Held = watermark.None
 		} else if b.Side != nil {
@@ -139,7 +135,7 @@ func (b *barrier) retained(t *Task) {
 		}
 	}
 	began := time.Now()
-	if b.Aligned && t.states != nil && !t.overtaken && !t.redates() {
+	if b.Aligned && t.states != nil && !t.overtaken && !t.redates {
 		b.Held = min(b.Held, t.states.parked.Earliest())
 	}
 	if c := t.writeAhead; c != nil && len(b.hops) > 1 {
@@ -154,7 +150,7 @@ func (b *barrier) retained(t *Task) {
 		b.fences = append(b.fences, c.outbox.Fence())
 	}
 	if !t.env.Replayed {
-		b.cost += time.Since(began)
+		b.Cost += time.Since(began)
 	}
 }
 
@@ -179,7 +175,7 @@ func (b *barrier) routed(t *Task) {
 func (b *barrier) untaken(t *Task) {
 	c := t.writeAhead
 	switch {
-	case b.Side == nil || b.Aligned || c == nil || len(b.hops) == 1 || t.redates():
+	case b.Side == nil || b.Aligned || c == nil || len(b.hops) == 1 || t.redates:
 	case t.env.Replayed:
 		b.Side.Behind = b.Side.Behind || !t.Joins() && t.awaitsEnd()
 	default:

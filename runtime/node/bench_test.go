@@ -17,7 +17,7 @@ import (
 func benchProcessor(b *testing.B, keys int, operation revision.ProcessorOperation, route revision.Route) {
 	env, clock := nodetest.Environment(b)
 	branched := revision.BranchContract{Branched: true}
-	task, err := NewProcessor(env, &revision.Node{Branch: branched}, &revision.Processor{
+	task, err := newProcessor(env, &revision.Node{Branch: branched}, &revision.Processor{
 		Inputs: []revision.Input{{Relay: 0}}, Operation: operation, Routes: []revision.Route{route},
 	})
 	require.NoError(b, err)
@@ -38,7 +38,7 @@ func BenchmarkJunction(b *testing.B) {
 // BenchmarkWakingJunction is the worst case for the times of a task: it sleeps before each batch, and does next to nothing with it.
 func BenchmarkWakingJunction(b *testing.B) {
 	env, _ := nodetest.Environment(b)
-	task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, &revision.Processor{
+	task, err := newProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, &revision.Processor{
 		Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.Junction{}, Routes: []revision.Route{benchForward},
 	})
 	require.NoError(b, err)

@@ -58,6 +58,9 @@ func NewBuilder(env *operator.Environment, planned *revision.Node, input *revisi
 // Host returns the task as its operation sees it.
 func (b *Builder) Host() *Host { return b.task.host }
 
+// Need tells the task of an operation what it asks of the steps upstream.
+func (b *Builder) Need(needs operator.Needs) { b.task.needs = needs }
+
 // Notices returns what reports the gaps and warnings of the step, and keeps them for Task.Notices.
 func (b *Builder) Notices() *connector.Notices {
 	if b.task.notices == nil {
@@ -106,9 +109,11 @@ func (b *Builder) keyIf(needed bool) *revision.Schema {
 }
 
 // Fault notes that a program or a codec could not be compiled; nil is no fault.
-func (b *Builder) Fault(err error) {
+func (b *Builder) Fault(err error) { b.fail(stepProgram, err) }
+
+func (b *Builder) fail(step string, err error) {
 	if b.err == nil && err != nil {
-		b.err = buildFailure(stepProgram, b.task.identity, err)
+		b.err = buildFailure(step, b.task.identity, err)
 	}
 }
 
@@ -201,9 +206,9 @@ func (b *Builder) ErrorRoute(policy *revision.ErrorPolicy, target string, schema
 		return route
 	}
 	send, shape := b.route(policy.Relay, policyFlush, b.env.Clock)
-	route.send, send.partial = send, nullableSchema(partial)
+	route.send, send.partial = send, operator.Nullable(partial)
 	if b.failsSides {
-		schemas.Input, schemas.Right = nullableSchema(schemas.Input), nullableSchema(schemas.Right)
+		schemas.Input, schemas.Right = operator.Nullable(schemas.Input), operator.Nullable(schemas.Right)
 	}
 	route.send.construct = b.Construction(policy.Construction, program.Schemas{
 		Input: schemas.Input, Left: schemas.Left, Right: schemas.Right, Branch: schemas.Branch, State: schemas.State,
@@ -211,15 +216,6 @@ func (b *Builder) ErrorRoute(policy *revision.ErrorPolicy, target string, schema
 	}, program.Output(shape))
 	b.task.errors = append(b.task.errors, route.send)
 	return route
-}
-
-// nullableSchema is the shape of a row that may be unfinished or missing.
-func nullableSchema(schema *revision.Schema) *revision.Schema {
-	copied := &revision.Schema{Fields: append([]revision.Field(nil), schema.Fields...)}
-	for i := range copied.Fields {
-		copied.Fields[i].Nullable = true
-	}
-	return copied
 }
 
 // library returns the hash maps and secrets of the domain, and headers where rows have them, to programs.

@@ -19,7 +19,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/node/correlator"
+	"nervix/runtime/node/kinds"
 	"nervix/runtime/node/nodetest"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
@@ -208,7 +208,7 @@ func BenchmarkCorrelator(b *testing.B) {
 					where = p.withoutKeys()
 				}
 				env, clock, plan := pairing(b, where, revision.MatchOrderEarliest)
-				task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
+				task, err := newProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
 				require.NoError(b, err)
 				plan.Operation.(*revision.Correlator).MaxTime = 1 << 60
 				from := nodetest.Orders(env, 1)[0]
@@ -248,11 +248,11 @@ func TestCorrelatorRestoresLargeKeys(t *testing.T) {
 		require.NoError(t, err)
 		section.Named = append(section.Named, table)
 	}
-	restored, cited := correlator.Restore(env.Schema(0), env.Schema(0)), branch.NewCited(env.Branches[0], 0)
+	restored, cited := kinds.Restore(env.Revision, &revision.Node{Plan: plan}), branch.NewCited(env.Branches[0], 0)
 	restored.Add(section)
 	cited.Add(section)
 	d.task = d.prepare(plan)
-	require.True(t, restored.Finish(cited).PassTo(d.task.work.(*processor).Transform, statename.Carry{}))
+	require.True(t, restored.Finish(cited).PassTo(d.task.Transform(), statename.Carry{}))
 	require.Equal(t, count, d.task.unfinished())
 	d.feed(right, order{tenant, 1}, order{tenant, count - 1})
 	require.Equal(t, count-2, d.task.unfinished())

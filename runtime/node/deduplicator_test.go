@@ -24,7 +24,7 @@ func TestSuccessorSharesKeysWithRowsOnTheirWay(t *testing.T) {
 		}},
 	}
 	prepare := func() *Task {
-		task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
+		task, err := newProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
 		require.NoError(t, err)
 		return task
 	}

@@ -7,15 +7,16 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
+	"nervix/runtime/node/operator"
 )
 
 // park keeps rows until a state changes. During a drain they fail instead; see Draining.
 func (d *dependencies) park(at parking, b *batch.Batch) {
 	switch {
 	case b.Rows == 0:
-	case !d.task.in(Draining):
+	case !d.task.in(operator.Draining):
 		d.awaited = true
-	case d.task.in(Retaining):
+	case d.task.in(operator.Retaining):
 		b = d.task.host.withoutAwaited(b)
 	default:
 		d.task.host.GiveUp(b, ack.ErrStopped)
@@ -118,7 +119,7 @@ func (d *dependencies) retry(ctx context.Context) {
 	if d == nil {
 		return
 	}
-	if d.task.in(Draining) && (d.awaited || !d.task.in(Retaining)) {
+	if d.task.in(operator.Draining) && (d.awaited || !d.task.in(operator.Retaining)) {
 		d.awaited = false
 		for _, p := range d.release() {
 			d.park(p.Tag, p.Batch)
@@ -127,8 +128,8 @@ func (d *dependencies) retry(ctx context.Context) {
 	if d.doubted.CompareAndSwap(true, false) {
 		d.review()
 	}
-	d.count(!d.task.in(Retaining | Unblocking))
-	if d.task.in(Retaining) {
+	d.count(!d.task.in(operator.Retaining | operator.Unblocking))
+	if d.task.in(operator.Retaining) {
 		return
 	}
 	var fresh []*branch.Key

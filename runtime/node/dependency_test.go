@@ -13,6 +13,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/nodetest"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
 )
 
@@ -132,11 +133,11 @@ func TestWaitingEnds(t *testing.T) {
 	d.task.states.stop(ack.ErrStopped)
 	require.Equal(t, ack.ErrEvicted.Error()+", "+ack.ErrStopped.Error(), nodetest.Outcomes(both))
 	waiting := d.feed(0, order{"c", 1})
-	d.task.SetMode(Draining, true)
+	d.task.SetMode(operator.Draining, true)
 	d.at(d.clock.Time)
 	require.Equal(t, ack.ErrStopped.Error(), nodetest.Outcomes(waiting))
 	require.Equal(t, ack.ErrStopped.Error(), nodetest.Outcomes(d.feed(0, order{"c", 1})))
-	d.task.SetMode(Draining, false)
+	d.task.SetMode(operator.Draining, false)
 	require.Equal(t, "open", nodetest.Outcomes(d.feed(0, order{"c", 1})))
 }
 

@@ -12,10 +12,10 @@
 // A task decides when, and its operation what; package operator has the contract between them. The operation publishes and
 // settles its rows through Host. Packages ingest and emit make their tasks with a Builder, and this one does not know them.
 //
-// A kind of processor implements operator.Transform, and has one method on each visitor of revision.ProcessorOperation:
-// processorBuilder, restorers, sideRelays and needsOf. A kind without these methods does not compile. The correlator lies in a
-// package of its own, as a new kind should. The others stand in the files that carry their names, with their data structures
-// in packages below this one.
+// Each kind of processor lies in a package of its own below this one, and package kinds lists them. This package imports none of
+// them. Only its tests do, because they drive each kind through the inner methods of a task.
+//
+// The files replay*.go let the command run drive tasks on a simulated clock, without their goroutines.
 //
 // Three mechanisms span the kinds. Write-ahead state takes rows over from their sources. A barrier brings the watermark
 // to a window. A source that can admit no more hurries its rows past every flush and commit. Whatever makes a task wait tells its stopwatch.Watch; see Activity.

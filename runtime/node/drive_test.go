@@ -13,6 +13,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
+	"nervix/runtime/node/kinds"
 	"nervix/runtime/node/nodetest"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
@@ -51,7 +52,7 @@ func driveIn(t *testing.T, env *operator.Environment, clock *nodetest.Clock, pla
 }
 
 func (d *driven) prepare(plan *revision.Processor) *Task {
-	task, err := NewProcessor(d.env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
+	task, err := newProcessor(d.env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
 	require.NoError(d.t, err)
 	task.namePaths()
 	return task
@@ -129,4 +130,12 @@ func (d *driven) retained() int {
 	d.task.release(d.t.Context())
 	d.task.measure()
 	return d.task.Retains()
+}
+
+func newProcessor(env *operator.Environment, planned *revision.Node, plan *revision.Processor) (*Task, error) {
+	return NewProcessor(env, planned, plan, kinds.Of(plan))
+}
+
+func restoringOf(env *operator.Environment, planned *revision.Node) *Restoring {
+	return NewRestoring(env, planned, kinds.Restore(env.Revision, planned))
 }

@@ -3,7 +3,6 @@ package node
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -11,7 +10,6 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/google/uuid"
 
-	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/generated/shape"
 	"nervix/runtime/ack"
@@ -26,63 +24,6 @@ import (
 
 // errorSchema is the shape of the ERROR source of error routes.
 var errorSchema = shape.ErrorRecord()
-
-// FailedRow is one row that a route could not process.
-type FailedRow struct {
-	Row       int32 // in the frame that the error route reads its input from
-	Code      string
-	Operation string
-	Index     int32 // -1 for none
-	Fields    []string
-	// Text quotes the expression that has failed, if one has.
-	Text  string
-	Cause error
-	Share ack.Share
-	// Final tells that the row would fail on every delivery, whatever the class of its cause.
-	Final bool
-}
-
-func failedRow(e *program.RowError, share ack.Share) FailedRow {
-	failed := FailedRow{
-		Row: e.Row, Code: e.Code(), Operation: e.Operation.String(), Index: e.Index, Fields: e.Fields, Text: e.Text, Cause: e.Failure, Share: share,
-	}
-	if code := e.Failure.Code(); code == failure.CodeLateRow {
-		failed.Code = string(code)
-	}
-	return failed
-}
-
-// detail is the text of the failure: where in the node it happened, its code, its cause and its expression.
-func (f *FailedRow) detail() string {
-	code := ""
-	if typed, is := errors.AsType[failure.Failure](f.Cause); is {
-		code = " " + string(typed.Code())
-	}
-	return f.Operation + " error" + code + ": " + f.reason()
-}
-
-// brief is detail for those who show the code apart.
-func (f *FailedRow) brief() string {
-	if f.Text == "" {
-		return f.Operation + " error: " + f.reason()
-	}
-	return f.reason()
-}
-
-func (f *FailedRow) reason() string {
-	if f.Text == "" {
-		return textOf(f.Cause)
-	}
-	return textOf(f.Cause) + ", in " + f.Text
-}
-
-// event reports the failure of a row with some origin. sequel tells what has become of its error record.
-func (f *FailedRow) event(origin int64, reference, sequel string) report.Event {
-	return report.Event{
-		Kind: report.MessageError, Code: report.CodeOf(f.Cause), Cause: f.Cause, Reference: reference,
-		Message: f.detail() + sequel, Brief: f.brief() + sequel, Rows: 1, Origin: origin,
-	}
-}
 
 // ErrorRoute applies a route's ON MESSAGE ERROR policy.
 type ErrorRoute struct {
@@ -133,30 +74,12 @@ func (e *ErrorRoute) Handle(ctx context.Context, r *operator.Rows, result *progr
 	if len(result.Errors) == 0 {
 		return
 	}
-	e.Apply(ctx, r, failedRows(r, result), result.Partial)
-}
-
-// failedRows takes the rows that failed in a program, with their shares, out of the frame.
-func failedRows(r *operator.Rows, result *program.Result) []FailedRow {
-	failed := make([]FailedRow, len(result.Errors))
-	for i := range result.Errors {
-		failed[i] = failedRow(&result.Errors[i], r.Acks.Remove(int(result.Errors[i].Row)))
-	}
-	return failed
-}
-
-// RowsOf lists the rows of failures.
-func RowsOf(failed []FailedRow) []int32 {
-	list := make([]int32, len(failed))
-	for i := range failed {
-		list[i] = failed[i].Row
-	}
-	return list
+	e.Apply(ctx, r, operator.FailedRows(r, result), result.Partial)
 }
 
 // Apply settles failed rows by the policy. partial holds their unfinished outputs, in order; nil
 // when there are none.
-func (e *ErrorRoute) Apply(ctx context.Context, r *operator.Rows, failed []FailedRow, partial []arrow.Array) {
+func (e *ErrorRoute) Apply(ctx context.Context, r *operator.Rows, failed []operator.FailedRow, partial []arrow.Array) {
 	e.count.add(failed)
 	e.task.messageErrors.Add(uint64(len(failed)))
 	switch e.policy.Action {
@@ -166,8 +89,8 @@ func (e *ErrorRoute) Apply(ctx context.Context, r *operator.Rows, failed []Faile
 		}
 	case revision.ErrorActionLog:
 		for i := range failed {
-			e.log(failed[i].event(r.Origins.At(int(failed[i].Row)), reference(), ""))
-			failed[i].Share.Resolve(failed[i].outcome())
+			e.log(failed[i].Event(r.Origins.At(int(failed[i].Row)), reference(), ""))
+			failed[i].Share.Resolve(failed[i].Outcome())
 		}
 	case revision.ErrorActionSend:
 		e.route(ctx, r, failed, partial)
@@ -177,34 +100,17 @@ func (e *ErrorRoute) Apply(ctx context.Context, r *operator.Rows, failed []Faile
 // log reports a failed row.
 func (e *ErrorRoute) log(event report.Event) {
 	event.Relay = e.target
-	e.task.host.report(report.Warning, event)
-}
-
-// outcome is the acknowledgement of a row whose failure was reported.
-func (f *FailedRow) outcome() error {
-	if f.Final {
-		return nil
-	}
-	return unlessFinal(f.Cause)
-}
-
-// unlessFinal returns the acknowledgement of a row whose failure was reported. A row that fails by its own
-// content would fail on every delivery and hold its source back, so it counts as done.
-func unlessFinal(cause error) error {
-	if failure.ClassOf(cause) == failure.ClassRow {
-		return nil
-	}
-	return cause
+	e.task.host.Report(report.Warning, event)
 }
 
 // route builds error records. A record that cannot be built is logged and counted; it never enters the same
 // policy again.
-func (e *ErrorRoute) route(ctx context.Context, r *operator.Rows, failed []FailedRow, partial []arrow.Array) {
+func (e *ErrorRoute) route(ctx context.Context, r *operator.Rows, failed []operator.FailedRow, partial []arrow.Array) {
 	if lacking := lacksInput(r); lacking != "" && e.readsInput() {
 		for i := range failed {
-			e.log(failed[i].event(0, reference(), "; its error record reads input, which "+lacking+" does not have"))
-			e.task.host.countUnbuilt(failed[i].Share, failed[i].outcome())
-			failed[i].Share.Resolve(failed[i].outcome())
+			e.log(failed[i].Event(0, reference(), "; its error record reads input, which "+lacking+" does not have"))
+			e.task.host.countUnbuilt(failed[i].Share, failed[i].Outcome())
+			failed[i].Share.Resolve(failed[i].Outcome())
 		}
 		return
 	}
@@ -215,7 +121,7 @@ func (e *ErrorRoute) route(ctx context.Context, r *operator.Rows, failed []Faile
 		selected[i], shares[i], references[i] = failed[i].Row, failed[i].Share, reference()
 	}
 	records := &operator.Rows{Low: batch.Pick(r.Low, selected), High: batch.Pick(r.High, selected), Keys: r.Keys.Take(selected), Acks: ack.Shares(shares)}
-	if e.task.redates() {
+	if e.task.redates {
 		records.Low = slices.Repeat([]int64{r.Frame.Now}, len(failed))
 		records.High = records.Low
 	}
@@ -241,7 +147,7 @@ func (e *ErrorRoute) route(ctx context.Context, r *operator.Rows, failed []Faile
 }
 
 // build constructs and sends the error record of each failed row.
-func (e *ErrorRoute) build(ctx context.Context, records *operator.Rows, failed []FailedRow, references []string) {
+func (e *ErrorRoute) build(ctx context.Context, records *operator.Rows, failed []operator.FailedRow, references []string) {
 	result, err := e.send.construct.Run(&e.task.machine, &records.Frame)
 	if err != nil {
 		for _, part := range e.task.host.Halves(records, err) {
@@ -252,9 +158,9 @@ func (e *ErrorRoute) build(ctx context.Context, records *operator.Rows, failed [
 	}
 	for i := range result.Errors {
 		broken := &result.Errors[i]
-		f, second := &failed[broken.Row], failedRow(broken, records.Acks.Remove(int(broken.Row)))
-		e.log(f.event(records.Origins.At(int(broken.Row)), references[broken.Row], "; its error record: "+second.detail()))
-		outcome := cmp.Or(f.outcome(), unlessFinal(broken.Failure))
+		f, second := &failed[broken.Row], operator.NewFailedRow(broken, records.Acks.Remove(int(broken.Row)))
+		e.log(f.Event(records.Origins.At(int(broken.Row)), references[broken.Row], "; its error record: "+second.Detail()))
+		outcome := cmp.Or(f.Outcome(), operator.UnlessFinal(broken.Failure))
 		e.task.host.countUnbuilt(f.Share, outcome)
 		f.Share.Resolve(outcome)
 	}
@@ -275,7 +181,7 @@ func (e *ErrorRoute) noPartial(count int) []arrow.Array {
 }
 
 // ErrorColumns returns the columns of shape.ErrorRecord for rows that have failed before any route.
-func (h *Host) ErrorColumns(failed []FailedRow) []arrow.Array {
+func (h *Host) ErrorColumns(failed []operator.FailedRow) []arrow.Array {
 	references := make([]string, len(failed))
 	for i := range references {
 		references[i] = reference()
@@ -284,7 +190,7 @@ func (h *Host) ErrorColumns(failed []FailedRow) []arrow.Array {
 }
 
 // errorColumns returns the ERROR source of failed rows; node names the failing one.
-func errorColumns(node string, at int64, failed []FailedRow, references []string) []arrow.Array {
+func errorColumns(node string, at int64, failed []operator.FailedRow, references []string) []arrow.Array {
 	var text [4]*array.StringBuilder
 	for i := range text {
 		text[i] = array.NewStringBuilder(memory.DefaultAllocator)
@@ -295,7 +201,7 @@ func errorColumns(node string, at int64, failed []FailedRow, references []string
 	occurred := array.NewTimestampBuilder(memory.DefaultAllocator, columnar.Timestamp)
 	for i := range failed {
 		f := &failed[i]
-		for column, value := range [4]string{references[i], f.Code, node + " " + f.detail(), f.Operation} {
+		for column, value := range [4]string{references[i], f.Code, node + " " + f.Detail(), f.Operation} {
 			text[column].Append(value)
 		}
 		if f.Index < 0 {
@@ -322,9 +228,9 @@ func (h *Host) LogRow(failed *program.RowError, share ack.Share) { h.logRow(fail
 func (h *Host) logRow(failed *program.RowError, share ack.Share, origin int64) {
 	h.messageErrors.Add(1)
 	h.unrouted.of(failed.Operation.String()).Inc()
-	row := failedRow(failed, share)
-	h.report(report.Warning, row.event(origin, reference(), ""))
-	share.Resolve(unlessFinal(failed.Failure))
+	row := operator.NewFailedRow(failed, share)
+	h.Report(report.Warning, row.Event(origin, reference(), ""))
+	share.Resolve(operator.UnlessFinal(failed.Failure))
 }
 
 // reference makes the identity of one message error.
@@ -335,13 +241,4 @@ func reference() string {
 		return uuid.Nil.String()
 	}
 	return id.String()
-}
-
-// textOf returns the text of an error that may be shown: typed failures are free of payload
-// values; the text of any other error is the connector's own.
-func textOf(err error) string {
-	if typed, is := errors.AsType[failure.Failure](err); is {
-		return typed.Error()
-	}
-	return err.Error()
 }

@@ -16,6 +16,7 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/node/nodetest"
+	"nervix/runtime/node/operator"
 )
 
 // generating makes orders from the state of relay 3 every 100.
@@ -103,13 +104,13 @@ func TestGeneratorIsHeld(t *testing.T) {
 	d.at(5)
 	d.task.Attach()
 	d.task.Start()
-	d.task.SetMode(Suspended, true)
+	d.task.SetMode(operator.Suspended, true)
 	require.NoError(t, d.task.Flush(t.Context()))
 	require.Equal(t, []string{"a 1"}, d.published(1))
 	require.True(t, d.task.Idle())
 	_, due := d.task.deadline()
 	require.False(t, due)
-	d.task.SetMode(Suspended, false)
+	d.task.SetMode(operator.Suspended, false)
 	d.task.Stop(ack.ErrStopped)
 	require.Zero(t, d.env.Tracker.Outstanding())
 }
@@ -120,7 +121,7 @@ func TestGeneratorPausesUnderPressure(t *testing.T) {
 	d := generating(t, &revision.Flush{Interval: 1 << 40, MaxBytes: 1 << 30})
 	d.keep(3, order{"a", 1}) // at 1
 	d.at(1)
-	g, _ := transformOf[*generator](d.task)
+	g := d.task.Transform().(budget.Intake)
 	g.Pause()
 	d.at(2)
 	require.Equal(t, []string{"a 1"}, d.published(1))
@@ -147,18 +148,27 @@ func TestPressureReachesGenerators(t *testing.T) {
 	var running sync.WaitGroup
 	running.Go(func() { d.env.Budget.Run(ctx) })
 	defer func() { stop(); running.Wait() }()
+	d.keep(3, order{"a", 1})
 	other := d.env.Budget.Open(metric.HoldingState, "d", "o")
 	d.task.Attach()
 	d.task.Start()
-	g, _ := transformOf[*generator](d.task)
+	paused := func() bool {
+		due := false
+		require.NoError(t, d.task.Call(ctx, func(context.Context) { _, due = d.task.deadline() }))
+		return !due
+	}
 	other.Set(1000)
-	require.Eventually(t, g.pressed.Load, 5*time.Second, time.Millisecond)
+	require.Eventually(t, paused, 5*time.Second, time.Millisecond)
 	other.Set(0)
-	require.Eventually(t, func() bool { return !g.pressed.Load() }, 5*time.Second, time.Millisecond)
+	require.Eventually(t, func() bool { return !paused() }, 5*time.Second, time.Millisecond)
 	d.task.Stop(ack.ErrStopped)
+	select {
+	case <-d.task.notify:
+	default:
+	}
 	other.Set(1000)
 	require.Eventually(t, d.env.Budget.Pressed, 5*time.Second, time.Millisecond)
-	require.False(t, g.pressed.Load(), "it has left")
+	require.Empty(t, d.task.notify, "it has left, so no pause wakes it")
 }
 
 // Rounds come when the domain time says so. On a fast clock they are missed rather than that the task
@@ -205,9 +215,9 @@ func TestHoldThatTimedOutIsReleased(t *testing.T) {
 		synctest.Wait()
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
-		d.task.SetMode(Suspended, true)
+		d.task.SetMode(operator.Suspended, true)
 		require.ErrorIs(t, d.task.Flush(ctx), context.DeadlineExceeded)
-		d.task.SetMode(Suspended, false) // as a pause does when it fails
+		d.task.SetMode(operator.Suspended, false) // as a pause does when it fails
 		gate.Open()
 		time.Sleep(10 * time.Second) // a round every 100 ms
 		synctest.Wait()

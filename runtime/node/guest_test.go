@@ -24,6 +24,7 @@ import (
 	"nervix/runtime/node/nodetest"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/node/wasm"
+	"nervix/runtime/node/wasmprocessor"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -69,8 +70,7 @@ func driveObedient(t *testing.T) obeying {
 }
 
 func (d obeying) guests() *wasm.Set {
-	g, _ := transformOf[*guestProcessor](d.task)
-	return g.set
+	return d.task.stateful.SavedPart().(*wasm.Set)
 }
 
 func (d obeying) key(tenant string) *branch.Key {
@@ -110,7 +110,7 @@ func (d obeying) restore() {
 	d.task.work.Stop(ack.ErrStopped)
 	changes, err := d.task.Saved().Capture(d.t.Context(), true)
 	require.NoError(d.t, err)
-	restoring := NewRestoring(d.env, &revision.Node{Branch: revision.BranchContract{Branched: true}, Plan: obedient()})
+	restoring := restoringOf(d.env, &revision.Node{Branch: revision.BranchContract{Branched: true}, Plan: obedient()})
 	require.NoError(d.t, restoring.Add(sectionOf(d.t, changes)))
 	d.task = d.prepare(obedient())
 	restoring.State(false).PassTo(d.task)
@@ -132,7 +132,7 @@ func TestTimerThatAStopCutsShortFiresAfterTheStart(t *testing.T) {
 	d.give("a", 0, counts|setsTimer)
 	d.clock.Time = 15
 	d.give("a", 1, setsTimer)
-	d.task.SetMode(Stopping, true)
+	d.task.SetMode(operator.Stopping, true)
 	d.at(30)
 	b := d.guests().Find(d.key("a"))
 	require.Equal(t, []any{[]byte{1}, int64(2)}, []any{b.Save, b.LastHandle})
@@ -238,7 +238,9 @@ func (d obeying) serve(call func() error) error {
 }
 
 func (d obeying) tryReset() error {
-	return d.serve(func() error { return d.task.TryReset(d.t.Context(), nil, time.Now().Add(time.Hour)) })
+	return d.serve(func() error {
+		return wasmprocessor.TryReset(d.t.Context(), d.task.Transform(), nil, time.Now().Add(time.Hour))
+	})
 }
 
 func TestTrialOfAResetChangesNothing(t *testing.T) {
@@ -259,7 +261,7 @@ func TestTrialOfAResetChangesNothing(t *testing.T) {
 	starved.Operation.(*revision.Guest).Resets = []revision.Reset{{Number: 1}}
 	d.succeed(starved)
 	d.task.work.Start()
-	require.ErrorIs(t, d.serve(func() error { return d.task.AwaitResets(t.Context()) }), failure.CodeResetUnusable)
+	require.ErrorIs(t, d.serve(func() error { return wasmprocessor.AwaitResets(t.Context(), d.task.Transform()) }), failure.CodeResetUnusable)
 }
 
 func TestResetIsCompleteWithARunningGuestAndAConfirmedWrite(t *testing.T) {
@@ -270,7 +272,9 @@ func TestResetIsCompleteWithARunningGuestAndAConfirmedWrite(t *testing.T) {
 		d.succeed(obedient(revision.Reset{Number: 1}))
 		d.task.work.Start()
 		done := make(chan error, 1)
-		go func() { done <- d.serve(func() error { return d.task.AwaitResets(t.Context()) }) }()
+		go func() {
+			done <- d.serve(func() error { return wasmprocessor.AwaitResets(t.Context(), d.task.Transform()) })
+		}()
 		synctest.Wait()
 		changes, err := d.task.Saved().Capture(t.Context(), true)
 		require.NoError(t, err)
@@ -278,9 +282,9 @@ func TestResetIsCompleteWithARunningGuestAndAConfirmedWrite(t *testing.T) {
 		require.Empty(t, done)
 		changes.Settled(nil)
 		require.NoError(t, <-done)
-		shown := d.task.InspectGuest()
+		shown := wasmprocessor.Inspect(d.task.Transform())
 		require.Equal(t, []any{int64(1), uint64(1), 0}, []any{shown.Instances, shown.Largest[0].Generation, shown.Largest[0].Bytes})
-		require.NoError(t, d.task.AwaitResets(t.Context()), "a later installation does not wait for the task")
+		require.NoError(t, wasmprocessor.AwaitResets(t.Context(), d.task.Transform()), "a later installation does not wait for the task")
 	})
 }
 
@@ -310,7 +314,7 @@ func TestFileThatIsNoModuleFailsTheBuild(t *testing.T) {
 	env, files := nodetest.Mounting(t, connector.System{}), t.TempDir()
 	env.Content, env.Guests = nodetest.Place(files), guest.NewEngine(guest.Config{})
 	require.NoError(t, os.WriteFile(filepath.Join(files, "g.wasm"), []byte("\x00asm"), 0o600))
-	_, err := NewProcessor(env, &revision.Node{Identity: revision.Identity{Name: "g"}}, &revision.Processor{
+	_, err := newProcessor(env, &revision.Node{Identity: revision.Identity{Name: "g"}}, &revision.Processor{
 		Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.Guest{Path: "g.wasm"},
 	})
 	require.ErrorIs(t, err, failure.CodeGuestInvalid)

@@ -3,7 +3,6 @@ package node
 import (
 	"context"
 	"math"
-	"slices"
 	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -17,7 +16,6 @@ import (
 	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
 	"nervix/runtime/stopwatch"
-	"nervix/runtime/watermark"
 )
 
 // Host is a task as its operation sees it: the means to publish and settle rows, and none to run or stop the task.
@@ -41,25 +39,11 @@ func (h *Host) Machine() *program.Machine { return &h.machine }
 // Branches implements operator.Host.
 func (h *Host) Branches() *branch.Registry { return h.branches }
 
-// Taking implements operator.Host.
-func (h *Host) Taking() bool { return h.taking }
-
-// Unpublished implements operator.Host.
-func (h *Host) Unpublished() func() bool {
-	passed := h.writeAhead.outbox.Fence()
-	return func() bool { return !passed() }
-}
-
-// SourcesStarted implements operator.Host.
-func (h *Host) SourcesStarted() bool {
-	return !slices.ContainsFunc(h.upstream.Load().sources, func(s watermark.Progress) bool { return !s.Started() })
-}
-
 // NeedsMarks reports whether a step downstream needs the watermark of every row. It is safe for concurrent use.
-func (h *Host) NeedsMarks() bool { return h.task().isAsked(needsMarks) }
+func (h *Host) NeedsMarks() bool { return h.task().isAsked(operator.NeedsMarks) }
 
 // NeedsWatermark reports whether a step downstream follows the watermark. It is safe for concurrent use.
-func (h *Host) NeedsWatermark() bool { return h.task().isAsked(needsWatermark) }
+func (h *Host) NeedsWatermark() bool { return h.task().isAsked(operator.NeedsWatermark) }
 
 // Watch returns what must be told whenever the operation waits.
 func (h *Host) Watch() *stopwatch.Watch { return h.watch }
@@ -106,8 +90,8 @@ func (h *Host) Where(input int, r *operator.Rows) bool { return h.restrict(h.inp
 // Begin makes the rows of a batch, which the task processes until End.
 func (h *Host) Begin(b *batch.Batch, state []arrow.Array) *operator.Rows {
 	r := &h.rows
-	r.Low, r.High, r.Marks, r.Origins, r.Keys, r.Acks = b.Low, b.High, b.Marks, b.Origins, b.Keys, b.Acks
-	r.Frame.Rows, r.Frame.Now, r.Frame.Input, r.Frame.State = b.Rows, h.env.Clock.Now(), b.Columns, state
+	r.Load(b, h.env.Clock.Now())
+	r.Frame.State = state
 	return r
 }
 
@@ -120,7 +104,7 @@ func (h *Host) FailRoutes(ctx context.Context, r *operator.Rows, result *program
 	if len(result.Errors) == 0 && result.Selected == nil {
 		return
 	}
-	failed := failedRows(r, result)
+	failed := operator.FailedRows(r, result)
 	for i := range failed {
 		failed[i].Share.Fork(len(h.outputs) - 1)
 	}
@@ -159,7 +143,7 @@ func (h *Host) FanOut(ctx context.Context, r *operator.Rows) {
 		if i < len(h.outputs)-1 {
 			routed = r.Fork()
 		}
-		out.run(ctx, routed)
+		out.Run(ctx, routed)
 	}
 }
 

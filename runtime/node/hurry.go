@@ -4,51 +4,8 @@ import (
 	"context"
 	"time"
 
-	"nervix/generated/revision"
-	"nervix/runtime/node/flush"
 	"nervix/runtime/node/operator"
 )
-
-// WaitOf returns the longest time for which a step keeps an awaited row back for a clock, and whether the source of the
-// row also awaits the steps behind it.
-func WaitOf(plan revision.Plan) (longest time.Duration, onward bool) {
-	note := func(interval int64) {
-		if interval > flush.Brief {
-			longest = max(longest, time.Duration(interval))
-		}
-	}
-	var inputs []revision.Input
-	var routes []revision.Route
-	switch plan := plan.(type) {
-	case *revision.Ingestor:
-		routes, onward = plan.Routes, true
-	case *revision.Processor:
-		if plan.Detached {
-			return 0, false
-		}
-		if inputs, onward = plan.Inputs, NeedsOf(plan)&needsPositions == 0; onward { // or its state takes the rows over
-			routes = plan.Routes
-		}
-	case *revision.Emitter:
-		if plan.Detached {
-			return 0, false
-		}
-		commit, _ := CommitOf(plan.Sink)
-		note(max(commit.Interval, plan.Flush.Interval))
-		inputs, onward = plan.Inputs, true
-	}
-	for _, in := range inputs {
-		if in.Collect != nil {
-			note(in.Collect.For)
-		}
-	}
-	for _, route := range routes {
-		if route.Flush != nil {
-			note(route.Flush.Interval)
-		}
-	}
-	return longest, onward
-}
 
 // ReadsOn reports whether a step goes on while its rows wait for a clock, as an ingestor and a window with EMIT EACH do.
 func (t *Task) ReadsOn() bool { return t.Progress() != nil || t.results.Free != nil }
@@ -102,25 +59,5 @@ func (t *Task) hurry(ctx context.Context) {
 	}
 }
 
-func (n *inferencer) Hurry(ctx context.Context) {
-	if n.buffer.Lingering.Hurried() {
-		n.Flush(ctx)
-	}
-}
-
 // MostStaged bounds MAX SIZE of a commit, so that each of its files fits into one request. No source awaits more at once.
 const MostStaged = 1 << 30
-
-// CommitOf returns the COMMIT EACH of a sink, and false for one without.
-func CommitOf(sink revision.Sink) (revision.Commit, bool) {
-	switch sink := sink.(type) {
-	case *revision.IcebergSink:
-		return sink.Commit, true
-	case *revision.ParquetSink:
-		return sink.Objects.Commit, true
-	case *revision.LinesSink:
-		return sink.Objects.Commit, true
-	default:
-		return revision.Commit{}, false
-	}
-}

@@ -122,8 +122,8 @@ func TestBarrierWaitsForTheRowsOfAnInferencer(t *testing.T) {
 	b := &barrier{hops: []hop{{task: d.task, relays: []*relay.Relay{d.env.Relays[1]}}}}
 	b.send()
 	d.at(100)
-	require.False(t, b.arrived)
+	require.False(t, b.Arrived)
 	d.at(101)
-	require.True(t, b.arrived)
+	require.True(t, b.Arrived)
 	require.Equal(t, []string{"one 0"}, d.published(1))
 }

@@ -20,6 +20,9 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/dealer"
+	"nervix/runtime/node/join"
+	"nervix/runtime/node/kinds"
 	"nervix/runtime/node/nodetest"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
@@ -30,22 +33,22 @@ import (
 
 // givenSides are the times that a test gives to a join.
 type givenSides struct {
-	operator.Sides
-	times           [2]operator.SideTime
+	join.Sides
+	times           [2]join.SideTime
 	dated           bool
-	waitingFor      operator.WaitingFor
+	waitingFor      join.WaitingFor
 	latest, resumed map[int64]int64
 }
 
-func (s *givenSides) Deadline(waitingFor *operator.WaitingFor) (int64, bool) {
+func (s *givenSides) Deadline(waitingFor *join.WaitingFor) (int64, bool) {
 	s.waitingFor = *waitingFor
 	return 0, false
 }
 
-func (s *givenSides) Read(int64, *operator.WaitingFor) [2]operator.SideTime { return s.times }
-func (s *givenSides) Dated(int) bool                                        { return s.dated }
-func (s *givenSides) Latest() map[int64]int64                               { return s.latest }
-func (s *givenSides) Resume(latest map[int64]int64)                         { s.resumed = latest }
+func (s *givenSides) Read(int64, *join.WaitingFor) [2]join.SideTime { return s.times }
+func (s *givenSides) Dated(int) bool                                { return s.dated }
+func (s *givenSides) Latest() map[int64]int64                       { return s.latest }
+func (s *givenSides) Resume(latest map[int64]int64)                 { s.resumed = latest }
 
 // event is a row of either side. A key below 0 and an empty note are null.
 type event struct {
@@ -127,9 +130,9 @@ type joining struct {
 	chain   []message.Chunk
 }
 
-func newJoining(t testing.TB, join revision.Join) *joining {
-	none := operator.SideTime{Time: watermark.None, CaughtUp: watermark.None}
-	j := &joining{t: t, plan: joinPlan(join), part: partition.Whole, sides: &givenSides{times: [2]operator.SideTime{none, none}}}
+func newJoining(t testing.TB, plan revision.Join) *joining {
+	none := join.SideTime{Time: watermark.None, CaughtUp: watermark.None}
+	j := &joining{t: t, plan: joinPlan(plan), part: partition.Whole, sides: &givenSides{times: [2]join.SideTime{none, none}}}
 	j.blank, j.clock = nodetest.Environment(t)
 	j.restart()
 	return j
@@ -165,7 +168,7 @@ func (j *joining) restart() {
 		j.env.Relays, j.inboxes[leftRelay+i] = append(j.env.Relays, relay.New(name, columnar.ArrowSchema(&r.Schemas[schema]), 1)), inbox
 		j.env.Relays[leftRelay+i].Attach(&relay.Consumer{Inbox: inbox, Attached: true})
 	}
-	restoring := NewRestoring(j.env, j.planned())
+	restoring := restoringOf(j.env, j.planned())
 	reader := nodestate.NewReader(nodestate.Place{}, restoring.Shape().Named, restoring.Add)
 	for _, section := range j.chain {
 		require.NoError(j.t, reader.Add(section.Bytes))
@@ -176,9 +179,13 @@ func (j *joining) restart() {
 // succeed gives a state to a new task.
 func (j *joining) succeed(state *State) {
 	var err error
-	j.task, err = NewProcessor(j.env, j.planned(), j.plan)
+	kind := kinds.Of(j.plan)
+	plan, joins := j.plan.Operation.(*revision.Join)
+	if joins {
+		kind = join.Kind{Plan: plan, Sides: j.sides}
+	}
+	j.task, err = NewProcessor(j.env, j.planned(), j.plan, kind)
 	require.NoError(j.t, err)
-	j.task.sides = j.sides
 	j.task.namePaths()
 	require.Zero(j.t, state.PassTo(j.task))
 	j.task.work.Start()
@@ -215,7 +222,7 @@ func (j *joining) split(count int) (heirs []*joining) {
 	for i := range parts {
 		parts[i] = partition.Part{Number: i, Count: count}
 	}
-	dealer := NewDealer(nodestate.Place{}, "by_tenant", parts, false)
+	dealer := dealer.New(nodestate.Place{}, "by_tenant", parts, false)
 	for _, section := range j.chain {
 		require.NoError(j.t, dealer.Add(section.Bytes))
 	}
@@ -324,7 +331,7 @@ func (j *joining) stored() int {
 }
 
 // waitingFor does what a restart has left, and returns what the join then waits for.
-func (j *joining) waitingFor() operator.WaitingFor {
+func (j *joining) waitingFor() join.WaitingFor {
 	j.task.tick(j.t.Context())
 	j.task.deadline()
 	return j.sides.waitingFor

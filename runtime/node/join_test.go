@@ -19,6 +19,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/budget"
+	"nervix/runtime/node/join"
 	"nervix/runtime/node/nodetest"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
@@ -294,34 +295,12 @@ func TestAJoinGoesOnWithOtherColumnsAndAfterAStartAt(t *testing.T) {
 	require.Equal(t, []string{"1 11 kept"}, j.reach(0, 201))
 }
 
-func TestFilesWaitWhileTheOtherSideOfAJoinReadsFiles(t *testing.T) {
+func TestOnlyALargeBufferIsAmple(t *testing.T) {
 	j := newJoining(t, revision.Join{Match: within})
 	j.load(left, 10, func(id int64) (key, at int64) { return id, 0 })
 	require.False(t, j.waitingFor().Ample)
 	j.load(left, 100_000, func(id int64) (key, at int64) { return id, 0 })
 	require.True(t, j.waitingFor().Ample)
-
-	files, other := watermark.New(j.clock, true), watermark.New(j.clock, true)
-	files.List()
-	s, waitingFor := newSides(j.task, &revision.Join{Match: within}, 1), operator.WaitingFor{}
-	j.task.upstream.Store(&upstream{sources: []watermark.Progress{files}})
-	s.right.Store(&upstream{sources: []watermark.Progress{files, other}})
-	paused := func(after time.Duration, rights uint64) [2]bool {
-		waitingFor.Rows[right] += rights
-		j.clock.Time += int64(after)
-		s.noteRows(j.clock.Time, &waitingFor)
-		return [2]bool{s.pauses(left, &waitingFor), s.pauses(right, &waitingFor)}
-	}
-	waitingFor.Ample = true
-	require.Zero(t, paused(0, 1), "one source has no files")
-	other.List()
-	require.Equal(t, [2]bool{left: true}, paused(usualProbe-1, 0))
-	waitingFor.Over, waitingFor.Larger = true, right
-	require.Equal(t, [2]bool{right: true}, paused(0, 0), "a full buffer pauses only its larger side")
-	waitingFor.Over = false
-	require.Zero(t, paused(1, 0), "the right side has stopped")
-	waitingFor.Ample = false
-	require.Zero(t, paused(0, 1))
 }
 
 // eventBytes are those of the columns of a numbered event.
@@ -357,12 +336,12 @@ func TestATableTakesItsColumnsAndAHundredBytesAndSmallWrites(t *testing.T) {
 // BenchmarkJoin joins a million rows of each side, whose times advance together. It encodes the writes too.
 func BenchmarkJoin(b *testing.B) {
 	const rows = 1 << 20
-	for _, join := range []revision.Join{{Match: latest}, {Match: asof, Lateness: 1000}, {Match: within, Lateness: 60_000}} {
+	for _, plan := range []revision.Join{{Match: latest}, {Match: asof, Lateness: 1000}, {Match: within, Lateness: 60_000}} {
 		for _, keys := range []int64{1000, rows} {
-			b.Run(fmt.Sprint(join.Match, "/keys=", keys), func(b *testing.B) {
+			b.Run(fmt.Sprint(plan.Match, "/keys=", keys), func(b *testing.B) {
 				for range b.N {
 					b.StopTimer()
-					j := newJoining(b, join)
+					j := newJoining(b, plan)
 					var batches []*batch.Batch
 					for i := range 2 * rows / nodetest.Rows {
 						batches = append(batches, j.numbered(i/2*nodetest.Rows, nodetest.Rows, func(id int64) (key, at int64) { return id * 7919 % keys, id ^ 0x55 }))
@@ -371,7 +350,7 @@ func BenchmarkJoin(b *testing.B) {
 					for i, next := range batches {
 						j.task.take(b.Context(), i%2, next)
 						if j.clock.Time++; i%16 == 15 {
-							j.sides.times = [2]operator.SideTime{{Time: next.Low[0]}, {Time: next.Low[0], CaughtUp: j.clock.Time}}
+							j.sides.times = [2]join.SideTime{{Time: next.Low[0]}, {Time: next.Low[0], CaughtUp: j.clock.Time}}
 							j.tick()
 							j.write(false)
 							j.chain = nil
@@ -389,10 +368,10 @@ func BenchmarkJoin(b *testing.B) {
 func BenchmarkVersions(b *testing.B) {
 	const rows = 100_000
 	for name, of := range map[string]func(int64) (key, at int64){
-		"keys":      func(id int64) (key, at int64) { return id, 0 },
-		"ascending": func(id int64) (key, at int64) { return 0, id },
-		"reversed":  func(id int64) (key, at int64) { return 0, -id },
-		"shuffled":  func(id int64) (key, at int64) { return 0, int64(uint64(id) * uint64(id+1) * 0x9e3779b97f4a7c15 >> 8) },
+		"keys":               func(id int64) (key, at int64) { return id, 0 },
+		"operator.Ascending": func(id int64) (key, at int64) { return 0, id },
+		"reversed":           func(id int64) (key, at int64) { return 0, -id },
+		"shuffled":           func(id int64) (key, at int64) { return 0, int64(uint64(id) * uint64(id+1) * 0x9e3779b97f4a7c15 >> 8) },
 	} {
 		b.Run(name, func(b *testing.B) {
 			for range b.N {
@@ -421,7 +400,7 @@ func BenchmarkTableHeap(b *testing.B) {
 				j, before := newJoining(b, revision.Join{Match: match}), heap()
 				for first := 0; first < 2*keys; first += 1000 {
 					j.task.take(b.Context(), right, j.numbered(first, 1000, func(id int64) (key, at int64) { return id * 7919 % int64(keys), id }))
-					j.sides.times = [2]operator.SideTime{{Time: int64(first)}, {Time: int64(first)}}
+					j.sides.times = [2]join.SideTime{{Time: int64(first)}, {Time: int64(first)}}
 					j.tick()
 					j.task.stateful.SavedPart().Capture(false)
 				}

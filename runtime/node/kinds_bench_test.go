@@ -20,7 +20,7 @@ import (
 // included, on the goroutine of the benchmark.
 func benchTake(b *testing.B, env *operator.Environment, clock *nodetest.Clock, plan *revision.Processor, keys int) {
 	b.Helper()
-	task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
+	task, err := newProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
 	require.NoError(b, err)
 	defer task.work.Stop(ack.ErrStopped)
 	batches := nodetest.Orders(env, keys)
@@ -115,7 +115,7 @@ func BenchmarkGenerator(b *testing.B) {
 			&revision.AssignColumn{Output: 0, Value: revision.Block{Instructions: nodetest.Load(0, revision.ColumnSourceBranch, 0, datatype.KindString)}},
 			&revision.AssignColumn{Output: 1, Value: revision.Block{Instructions: nodetest.Load(1, revision.ColumnSourceState, 1, datatype.KindI64), Result: 1}},
 		}}
-		task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
+		task, err := newProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
 		require.NoError(b, err)
 		defer task.work.Stop(ack.ErrStopped)
 		b.ReportAllocs()

@@ -30,11 +30,16 @@ func (h *Host) GiveUpAll(batches []*batch.Batch, err error) {
 
 // GiveUpRows is GiveUp for the shares of so many rows.
 func (h *Host) GiveUpRows(acks ack.Set, rows int, err error) {
+	h.GivenUp(rows, acks.Unawaited(rows), err)
+	acks.Resolve(err)
+}
+
+// GivenUp implements operator.Host.
+func (h *Host) GivenUp(rows, unawaited int, err error) {
 	if errors.Is(err, ack.ErrEvicted) {
 		h.evicted += rows
 	}
-	h.lose(acks.Unawaited(rows), err)
-	acks.Resolve(err)
+	h.lose(unawaited, err)
 }
 
 // lose counts rows that no source delivers again. It is called on the goroutine of the task, or after its end.
@@ -85,7 +90,7 @@ func (h *Host) countUnbuilt(share ack.Share, outcome error) {
 
 // LogUnbuilt is LogRow for a row whose error record could not be built.
 func (h *Host) LogUnbuilt(broken *program.RowError, share ack.Share) {
-	h.countUnbuilt(share, unlessFinal(broken.Failure))
+	h.countUnbuilt(share, operator.UnlessFinal(broken.Failure))
 	h.LogRow(broken, share)
 }
 
@@ -115,7 +120,7 @@ func (h *Host) tellLoss(rows int, how string, err error) {
 	if rows == 0 {
 		return
 	}
-	h.report(report.Warning, report.Event{
+	h.Report(report.Warning, report.Event{
 		Kind: report.RowLoss, Code: report.CodeOf(err), Message: fmt.Sprintf("%d row(s) that no source delivers again %s", rows, how), Rows: rows,
 	})
 }
@@ -157,15 +162,15 @@ func (h *Host) Discarded(rows int, cause error) {
 	})
 }
 
-// report tells of something that has happened in the task.
-func (h *Host) report(severity report.Severity, event report.Event) {
+// Report tells of something that has happened in the task.
+func (h *Host) Report(severity report.Severity, event report.Event) {
 	event.Time, event.Severity, event.Domain, event.Node = time.Now(), severity, h.env.Revision.Domain, h.identity
 	h.env.Reporter.Report(event)
 }
 
 // General reports a failure that is not tied to one row.
 func (h *Host) General(kind report.Kind, err error, rows int) {
-	h.report(report.Failure, report.Event{Kind: kind, Code: report.CodeOf(err), Cause: err, Message: textOf(err), Rows: rows})
+	h.Report(report.Failure, report.Event{Kind: kind, Code: report.CodeOf(err), Cause: err, Message: operator.TextOf(err), Rows: rows})
 }
 
 // Internal reports a defect that affected whole batches. A program that ended with the task is none.
@@ -186,3 +191,12 @@ func (h *Host) Internal(err error, count int) {
 
 // CountGeneral counts such a failure for DESCRIBE, whether or not it is reported. It is safe for concurrent use.
 func (h *Host) CountGeneral() { h.generalErrors.Add(1) }
+
+// Abandon implements operator.Host.
+func (h *Host) Abandon(ctx context.Context, b *batch.Batch) {
+	before := h.lost
+	if h.GiveUp(b, ack.ErrStopped); ctx.Err() == nil {
+		h.tellLoss(h.lost-before, "were lost, because a drain could not wait for their answers", ack.ErrStopped)
+		h.lost = before
+	}
+}

@@ -79,7 +79,7 @@ func newErrorCounter(env *operator.Environment, identity revision.Identity, acti
 }
 
 // add counts the failed rows of a batch, by runs of one operation.
-func (c *errorCounter) add(failed []FailedRow) {
+func (c *errorCounter) add(failed []operator.FailedRow) {
 	for start := 0; start < len(failed); {
 		end := start + 1
 		for end < len(failed) && failed[end].Operation == failed[start].Operation {

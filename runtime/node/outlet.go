@@ -72,10 +72,12 @@ func newChannelTask(env *operator.Environment, c forward.Channel) *Task {
 func (o *Outlet) Inbox() relay.Publisher { return o.Task.inputs[0].consumer.Inbox }
 
 // Serve tells what the nodes behind the outlet need. It counts from the next Link on.
-func (o *Outlet) Serve(needs Needs) { o.Task.needs = needs }
+func (o *Outlet) Serve(needs operator.Needs) { o.Task.needs = needs }
 
 // serves reports whether a node behind the outlet has a need.
-func (o *Outlet) serves(need Needs) bool { return Needs(o.Task.asked.Load())&need != 0 }
+func (o *Outlet) serves(need operator.Needs) bool {
+	return operator.Needs(o.Task.asked.Load())&need != 0
+}
 
 // joinedBytes bounds a joined batch. Beyond it, the bytes of a delivery cost far more than its offer and answer.
 const joinedBytes = 1 << 20
@@ -111,7 +113,7 @@ func (o *Outlet) sendJoined(ctx context.Context, parts []*batch.Batch) {
 		return
 	}
 	// The other node would learn too late that a row is abandoned. A copy of a state gets all that its owner has.
-	retained := o.serves(needsPositions)
+	retained := o.serves(operator.NeedsPositions)
 	if retained && o.Task.inputs[0].relay.State() == nil {
 		if b = o.Task.host.withoutAbandoned(b); b.Rows == 0 {
 			return
@@ -244,7 +246,7 @@ func (o *Outlet) Probe(ctx context.Context, number uint64, known message.Barrier
 func (o *Outlet) barrierOf(number uint64, known message.Barrier) *barrier {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	now, from := time.Now(), o.Task.upstream.Load()
+	now, from := time.Now(), o.Task.upstream[operator.Left].Load()
 	// A change of the graph may have ended the task at which the barrier stood.
 	if found := o.probes[number]; found != nil && found.from == from {
 		found.at = now
@@ -255,7 +257,7 @@ func (o *Outlet) barrierOf(number uint64, known message.Barrier) *barrier {
 			delete(o.probes, other)
 		}
 	}
-	b := &barrier{Barrier: known, hops: from.hops, done: make(chan struct{})}
+	b := &barrier{Probe: operator.Probe{Barrier: known}, hops: from.hops, done: make(chan struct{})}
 	o.probes[number] = &asked{b, from, now}
 	b.send()
 	return b

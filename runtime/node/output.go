@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/zeebo/xxh3"
 
 	"nervix/generated/datatype"
@@ -34,12 +35,10 @@ type output struct {
 	timedBuffer
 	// order sorts what leaves the buffer, whose rows carry their tuples behind the columns of the
 	// target; nil keeps the order of arrival.
-	order *columnar.RowOrder
-	tuple []datatype.Type
-	// ranking is nil unless the route of a window has ORDER BY.
-	ranking *ranking
-	failed  *ErrorRoute
-	sent    *operator.Edge
+	order  *columnar.RowOrder
+	tuple  []datatype.Type
+	failed *ErrorRoute
+	sent   *operator.Edge
 	// activated is when the cadence of a generator began; nil elsewhere, and before.
 	activated *int64
 	// partial is the shape of PARTIAL_OUTPUT when this is the send side of an error route.
@@ -58,14 +57,14 @@ func (t *Task) namePaths() {
 	}
 }
 
-// run constructs the output of the selected rows and takes over their shares.
-func (o *output) run(ctx context.Context, r *operator.Rows) {
+// Run constructs the output of the selected rows and takes over their shares.
+func (o *output) Run(ctx context.Context, r *operator.Rows) {
 	// No row overtakes those that are postponed, unless it must be in the write that acknowledges its source.
 	if len(o.task.postponed) > 0 && (!o.task.staging || !o.task.persisting) {
 		o.task.postponed = append(o.task.postponed, postponed{o, r.Fork()})
 		return
 	}
-	result, err := o.construct.Run(&o.task.machine, &r.Frame)
+	result, err := o.Construct(&r.Frame)
 	if err != nil {
 		o.runHalves(ctx, r, err)
 		return
@@ -76,7 +75,7 @@ func (o *output) run(ctx context.Context, r *operator.Rows) {
 	o.failed.Handle(ctx, r, &result)
 	columns := result.Columns
 	if o.order != nil {
-		columns = append(columns, orderOf(r, result.Selected)...)
+		columns = append(columns, operator.OrderOf(r, result.Selected)...)
 	}
 	chunk := r.Gather(o.target.Schema, columns, result.Selected)
 	switch {
@@ -113,8 +112,8 @@ func (o *output) addKeyed(ctx context.Context, chunk *batch.Batch, keyed *operat
 		return
 	}
 	if len(result.Errors) > 0 {
-		failed := failedRows(keyed, &result)
-		o.failed.Apply(ctx, keyed, failed, columnar.TakeAll(chunk.Columns, RowsOf(failed)))
+		failed := operator.FailedRows(keyed, &result)
+		o.failed.Apply(ctx, keyed, failed, columnar.TakeAll(chunk.Columns, operator.RowsOf(failed)))
 	}
 	chunk.Acks = keyed.Acks
 	if result.Selected != nil {
@@ -151,6 +150,26 @@ func (o *output) Add(ctx context.Context, chunk *batch.Batch) {
 
 // Relay implements operator.Route.
 func (o *output) Relay() *relay.Relay { return o.target }
+
+// Construct implements operator.Output.
+func (o *output) Construct(frame *program.Frame) (program.Result, error) {
+	return o.construct.Run(&o.task.machine, frame)
+}
+
+// Fail implements operator.Output.
+func (o *output) Fail(ctx context.Context, r *operator.Rows, failed []operator.FailedRow, partial []arrow.Array) {
+	o.failed.Apply(ctx, r, failed, partial)
+}
+
+// ErrorsReadInput implements operator.Output.
+func (o *output) ErrorsReadInput() bool { return o.failed.readsInput() }
+
+// TakeFlush implements operator.Output.
+func (o *output) TakeFlush() revision.Flush {
+	policy := o.buffer.Policy()
+	o.buffer = nil
+	return policy
+}
 
 // arrival is the time from which the interval of a flush runs: now, or the last beat of the cadence that
 // began with the activation of a generator. A flush without a size is immediate and has no cadence.

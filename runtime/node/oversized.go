@@ -44,9 +44,9 @@ func (h *Host) RefuseOversized(r *operator.Rows, kept []arrow.Array, operation p
 	return refused
 }
 
-// keepValues computes the values that a transform keeps of its rows, and leaves the failed rows out. It reports false
+// KeepValues computes the values that a transform keeps of its rows, and leaves the failed rows out. It reports false
 // when it has settled the rows, or passed them to process in parts.
-func (h *Host) keepValues(ctx context.Context, r *operator.Rows, values *program.Values, operation program.Operation, to operator.Transform) (program.Result, bool) {
+func (h *Host) KeepValues(ctx context.Context, r *operator.Rows, values *program.Values, operation program.Operation, to operator.Transform) (program.Result, bool) {
 	result, err := values.Run(&h.machine, &r.Frame)
 	if err != nil {
 		for _, part := range h.Halves(r, err) {
@@ -65,7 +65,7 @@ func (h *Host) keepValues(ctx context.Context, r *operator.Rows, values *program
 func (o *output) failOversized(ctx context.Context, r *operator.Rows, kept []arrow.Array) bool {
 	refused := o.task.host.RefuseOversized(r, kept, program.OperationSet)
 	if refused != nil {
-		o.failed.Apply(ctx, r, failedRows(r, refused), nil)
+		o.failed.Apply(ctx, r, operator.FailedRows(r, refused), nil)
 	}
 	return refused != nil
 }

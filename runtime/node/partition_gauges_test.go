@@ -6,6 +6,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/metric"
 	"nervix/runtime/ack"
 )
 
@@ -15,9 +16,9 @@ func TestGaugesOfGuestsAddTheirPartitionsUp(t *testing.T) {
 	second.task.work.Start()
 	first.give("a", 0, counts)
 	second.give("b", 1, counts)
-	g, _ := transformOf[*guestProcessor](first.task)
+	families, labels := first.env.Metrics, metric.TargetLabels{Domain: first.env.Revision.Domain, TargetKind: first.task.identity.Kind.String()}
 	shown := func() []float64 {
-		return []float64{testutil.ToFloat64(g.measures.instancesShown), testutil.ToFloat64(g.measures.savesShown)}
+		return []float64{testutil.ToFloat64(families.GuestInstances.With(labels)), testutil.ToFloat64(families.GuestSavesBytes.With(labels))}
 	}
 	require.Equal(t, []float64{2, 2}, shown())
 	second.task.work.Stop(ack.ErrStopped)

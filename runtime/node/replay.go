@@ -12,7 +12,6 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/node/flush"
 	"nervix/runtime/node/operator"
-	"nervix/runtime/node/window"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
 )
@@ -22,10 +21,10 @@ import (
 func PaceOf(tasks []*Task, from *Task, otherTimes bool) operator.Pace {
 	readers := slices.ContainsFunc(tasks, func(t *Task) bool { return t.states != nil })
 	keepsState := func(r *relay.Relay) bool { return r.State() != nil }
-	if from.evicts() || readers && reaches(tasks, from.buffered(), keepsState, map[*relay.Relay]bool{}) {
+	if from.env.Evicts() || readers && reaches(tasks, from.buffered(), keepsState, map[*relay.Relay]bool{}) {
 		return operator.ByRecord
 	}
-	if otherTimes && from.isAsked(needsMarks) {
+	if otherTimes && from.isAsked(operator.NeedsMarks) {
 		return max(operator.ByInstant, paceOfAll(tasks))
 	}
 	return paceOfAll(tasks)
@@ -53,29 +52,21 @@ func Timeless(tasks []*Task) bool { return paceOfAll(tasks) == operator.ByBatch 
 // but state treats such rows differently: it knows their positions, and pins their branches.
 func NeedsShares(tasks []*Task) bool {
 	return !Timeless(tasks) || slices.ContainsFunc(tasks, func(t *Task) bool {
-		if w, is := transformOf[*windowProcessor](t); is {
-			return w.latest != nil || t.branches != nil && (t.evicts() || !window.HoldsBranches(w.plan) && !w.plan.UntilEnd)
-		}
-		return t.needs != 0 || t.writeAhead != nil
+		return (t.needs != 0 || t.writeAhead != nil) && !t.work.Shortcuts().IgnoresShares
 	})
 }
 
-// evicts reports whether a new branch of the graph can end another.
-func (t *Task) evicts() bool {
-	return slices.ContainsFunc(t.env.Revision.Branches, func(b revision.Branch) bool { return b.MaxInstances > 0 })
-}
-
 // mayEvictWithin reports whether a branch of the graph can end while rows are on their way for a span. The other half
-// of its TTL is for windows; see outlives.
+// of its TTL is for windows; see operator.Outlives.
 func (t *Task) mayEvictWithin(span int64) bool {
-	return t.evicts() || slices.ContainsFunc(t.env.Revision.Branches, func(b revision.Branch) bool { return b.TTL/2 < span })
+	return t.env.Evicts() || slices.ContainsFunc(t.env.Revision.Branches, func(b revision.Branch) bool { return b.TTL/2 < span })
 }
 
 // losesMarks reports whether error records of the task come to ALIGNED windows. They carry no watermark, so that only
 // the time of their arrival tells whether they are late.
 func (t *Task) losesMarks(tasks []*Task) bool {
 	aligned := func(r *relay.Relay) bool {
-		return slices.ContainsFunc(tasks, func(next *Task) bool { return next.needs&needsMarks != 0 && next.consumes(r) })
+		return slices.ContainsFunc(tasks, func(next *Task) bool { return next.needs&operator.NeedsMarks != 0 && next.consumes(r) })
 	}
 	return reaches(tasks, slices.Values(t.errors), aligned, map[*relay.Relay]bool{})
 }
@@ -143,9 +134,6 @@ func (t *Task) Begin(ctx context.Context, timeless bool) {
 			buffer.SetPolicy(revision.Flush{})
 		}
 	}
-	if w, is := transformOf[*windowProcessor](t); is {
-		w.windows.Transient()
-	}
 	progress := t.Progress()
 	if progress != nil {
 		progress.Open()
@@ -184,12 +172,8 @@ func (t *Task) due(urgent bool) (earliest int64, found bool) {
 		}
 	}
 	at, pending := t.deadline()
-	if w, is := transformOf[*windowProcessor](t); is && urgent {
-		at, pending = w.urgentDeadline(t.clock.Now())
-	}
-	join, joins := t.sides.(*sides)
-	if joins && urgent {
-		at, pending = join.urgentDeadline(t.clock.Now())
+	if t.concluding != nil && urgent {
+		at, pending = t.concluding.NextStop(t.clock.Now())
 	}
 	note(at, pending)
 	for b := range t.buffers() {
@@ -212,7 +196,7 @@ func (t *Task) Left() (retained, waiting int) {
 // unfinished returns the rows of the state that have yet to leave in a result. A total that never closes has none,
 // and a join releases its own at the end.
 func (t *Task) unfinished() int {
-	if w, is := transformOf[*windowProcessor](t); is && w.endless() || t.Joins() {
+	if t.redates || t.Joins() {
 		return 0
 	}
 	retained, _ := t.holds()
@@ -222,10 +206,10 @@ func (t *Task) unfinished() int {
 // HeldBy returns the first task that holds the ALIGNED windows of this one open with rows that no time sets free: they
 // wait for state, for a window to fill, or for the end of the input. It returns nil when there is none.
 func (t *Task) HeldBy() *Task {
-	if t.needs&needsMarks == 0 {
+	if t.needs&operator.NeedsMarks == 0 {
 		return nil
 	}
-	for _, h := range t.upstream.Load().hops {
+	for _, h := range t.upstream[operator.Left].Load().hops {
 		if h.task != t && !h.task.overtaken && h.task.stuck() {
 			return h.task
 		}
@@ -246,7 +230,7 @@ func (t *Task) ReportEvicted() {
 	if t.evicted == 0 {
 		return
 	}
-	t.host.report(report.Warning, report.Event{
+	t.host.Report(report.Warning, report.Event{
 		Kind: report.RowLoss, Rows: t.evicted, Code: report.CodeOf(ack.ErrEvicted), Message: fmt.Sprintf("%d waiting row(s) were discarded: their branch has expired or was evicted", t.evicted),
 	})
 	t.evicted = 0
@@ -261,7 +245,42 @@ func (t *Task) Empty(ctx context.Context) {
 	t.flushRoutes(ctx)
 }
 
-// outlives reports whether no branch of the task ends while it holds rows for a span.
-func (t *Task) outlives(span int64) bool {
-	return t.branches == nil || t.branches.TTL()/2 >= clock.Add(span, longestProbe.Nanoseconds())
+// SourcesMoved tells a task of a replay that its sources have read on, although the clock may not have moved.
+func (t *Task) SourcesMoved() {
+	step, follows := roleOf[operator.Following](t)
+	if follows {
+		step.SourcesMoved()
+	}
+}
+
+// FillsTables reports whether the rows of an ingestor end in LATEST tables and nowhere else, and no step on their way
+// depends on when they come.
+func FillsTables(tasks []*Task, from *Task) bool {
+	fills := false
+	for way := []*Task{from}; len(way) > 0; way = way[1:] {
+		t := way[0]
+		if t.stateful != nil || t.states != nil || t.readsClock || t.env.Evicts() || t.work.Pace() != operator.ByBatch || len(t.outputs) == 0 {
+			return false
+		}
+		for out := range t.buffered() {
+			if out.target.State() != nil {
+				return false
+			}
+			tasks = slices.DeleteFunc(slices.Clone(tasks), func(next *Task) bool {
+				if next.hasTable(out.target) {
+					fills = true
+				} else if next.consumes(out.target) {
+					way = append(way, next)
+					return true
+				}
+				return false
+			})
+		}
+	}
+	return fills
+}
+
+// hasTable reports whether the task is a join whose LATEST table reads a relay.
+func (t *Task) hasTable(r *relay.Relay) bool {
+	return t.work.Shortcuts().RightIsTable && slices.ContainsFunc(t.inputsOf(operator.Right), func(in *input) bool { return in.relay == r })
 }

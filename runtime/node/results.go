@@ -3,7 +3,6 @@ package node
 import (
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -37,7 +36,7 @@ func (t *Task) release(ctx context.Context) {
 	}
 	for first := true; ctx.Err() == nil; first = false {
 		c.mu.Lock()
-		next, found := c.outbox.Next(c.durable, first && !t.in(Frozen))
+		next, found := c.outbox.Next(c.durable, first && !t.in(operator.Frozen))
 		if next.Result != nil {
 			next.Rows = t.attempt(next.Result)
 			next.Route = next.Result.Route
@@ -61,8 +60,9 @@ func (t *Task) attempt(r *outbox.Result) *batch.Batch {
 	// A first publication revives no branch: it would evict another one for rows that may need none.
 	stale := r.Route == nil || r.Route.(*output).task != t || r.Left != nil && slices.ContainsFunc(r.Rows.Keys.Table, t.lapsed)
 	if r.Owed() == 0 || stale && !t.reroute(r) {
-		if w, is := transformOf[*windowProcessor](t); is && r.Owed() > 0 {
-			w.windows.ChangeAll(t.clock.Now()) // its groups count as emitted
+		step, reemits := roleOf[operator.Reemitting](t)
+		if reemits && r.Owed() > 0 {
+			step.ResultLost()
 		}
 		t.host.Discarded(r.Owed(), ack.ErrStopped)
 		c.outbox.Remove(r)
@@ -80,7 +80,7 @@ func (t *Task) lapsed(key *branch.Key) bool {
 // untilAgain returns the time until results are published again.
 func (t *Task) untilAgain() (wait time.Duration, pending bool) {
 	c := t.writeAhead
-	if c == nil || t.in(Frozen) {
+	if c == nil || t.in(operator.Frozen) {
 		return 0, false
 	}
 	c.mu.Lock()
@@ -88,18 +88,12 @@ func (t *Task) untilAgain() (wait time.Duration, pending bool) {
 	return c.outbox.UntilAgain()
 }
 
-// tupleField names the columns of a tuple, and keyPrefix begins those of a branch key. No field of a schema has such a name.
-const (
-	tupleField = "(by)"
-	keyPrefix  = "(key) "
-)
-
 // savedFields returns the columns of the route's results, without a tuple.
 func (o *output) savedFields() []arrow.Field {
 	fields := outbox.ResultHead.Fields()
 	if key := o.task.key; key != nil {
 		for _, field := range columnar.ArrowSchema(key).Fields() {
-			fields = append(fields, arrow.Field{Name: keyPrefix + field.Name, Type: field.Type, Nullable: true})
+			fields = append(fields, arrow.Field{Name: outbox.KeyPrefix + field.Name, Type: field.Type, Nullable: true})
 		}
 	}
 	return append(fields, o.target.Schema.Fields()...)
@@ -108,65 +102,28 @@ func (o *output) savedFields() []arrow.Field {
 // Table implements outbox.Route.
 func (o *output) Table(r *outbox.Result) nodestate.Named {
 	cells := make([]int64, 0, outbox.ResultHead.NumFields()*r.Count)
-	distinct, branches := distinctOf(r.Rows.Keys.Row, r.Count)
+	distinct, branches := outbox.DistinctOf(r.Rows.Keys.Row, r.Count)
 	for row := range r.Count {
 		cells = append(cells, r.Offset(row), r.Rows.Low[row], r.Rows.High[row], int64(branches[row]))
 	}
 	fields, columns := o.savedFields(), nodestate.IntegerColumns(outbox.ResultHead.NumFields(), cells)
 	if key := o.task.key; key != nil {
 		keys := operator.BranchColumns(key, batch.Keys{Table: r.Rows.Keys.Table, Row: distinct}, len(distinct))
-		columns = append(columns, paddedKeys(keys, r.Count)...)
+		columns = append(columns, outbox.PaddedKeys(keys, r.Count)...)
 	}
 	columns = append(columns, r.Rows.Columns...)
 	for _, column := range columns[len(fields):] {
-		fields = append(fields, arrow.Field{Name: tupleField, Type: column.DataType(), Nullable: true})
+		fields = append(fields, arrow.Field{Name: outbox.TupleField, Type: column.DataType(), Nullable: true})
 	}
 	return nodestate.Named{Name: outbox.ResultsPrefix + o.name, Table: nodestate.Table{Schema: arrow.NewSchema(fields, nil), Columns: columns}}
-}
-
-// paddedKeys gives the columns of the distinct keys of a result the length of its other columns.
-func paddedKeys(keys []arrow.Array, rows int) []arrow.Array {
-	padded := make([]arrow.Array, len(keys))
-	for i, column := range keys {
-		// Arrays of one type join, and nulls add no bytes that could overflow.
-		padded[i], _ = columnar.Concat([]arrow.Array{column, columnar.Nulls(column.DataType(), rows-column.Len())})
-	}
-	return padded
-}
-
-// distinctOf returns the distinct ones of some small numbers, and the place of each number among them. No numbers
-// stand for count zeros.
-func distinctOf[N int32 | uint32](numbers []N, count int) (distinct []N, places []uint32) {
-	places = make([]uint32, count)
-	if len(numbers) == 0 {
-		return make([]N, min(count, 1)), places
-	}
-	seen := make([]uint32, slices.Max(numbers)+1) // places from 1
-	for i, n := range numbers {
-		if seen[n] == 0 {
-			distinct = append(distinct, n)
-			seen[n] = uint32(len(distinct))
-		}
-		places[i] = seen[n] - 1
-	}
-	return distinct, places
-}
-
-// keySpan returns where the branch key lies among the columns of a result.
-func keySpan(fields []arrow.Field) (first, end int) {
-	first = outbox.ResultHead.NumFields()
-	for end = first; end < len(fields) && strings.HasPrefix(fields[end].Name, keyPrefix); {
-		end++
-	}
-	return first, end
 }
 
 // reroute binds a result to the route of the same name in this task, and to living branches. Its row takes the
 // columns of that route by name.
 func (t *Task) reroute(r *outbox.Result) bool {
 	table := r.Saved()
-	fields := slices.DeleteFunc(table.Schema.Fields(), func(field arrow.Field) bool { return field.Name == tupleField })
-	keys, row := keySpan(fields)
+	fields := slices.DeleteFunc(table.Schema.Fields(), func(field arrow.Field) bool { return field.Name == outbox.TupleField })
+	keys, row := outbox.KeySpan(fields)
 	for out := range t.buffered() {
 		if outbox.ResultsPrefix+out.name != table.Name {
 			continue
@@ -205,7 +162,7 @@ func (t *Task) revive(columns []arrow.Array, branches []int64, r *outbox.Result)
 			wanted = append(wanted, int32(number))
 		}
 	}
-	distinct, places := distinctOf(wanted, len(wanted))
+	distinct, places := outbox.DistinctOf(wanted, len(wanted))
 	table, index, evictions := t.branches.Assign(columnar.TakeAll(columns, distinct), len(distinct), t.env.Clock.Now())
 	if len(evictions) > 0 {
 		t.env.Evicted(evictions)
@@ -221,27 +178,5 @@ func (t *Task) revive(columns []arrow.Array, branches []int64, r *outbox.Result)
 	for i, row := range left {
 		keys[row] = living.Key(int(places[i]))
 	}
-	return tableOf(keys)
-}
-
-// tableOf builds the keys of emitted rows.
-func tableOf(list []*branch.Key) batch.Keys {
-	if list[0] == nil {
-		return batch.Keys{}
-	}
-	ordinals := make(map[*branch.Key]uint32, len(list))
-	keys := batch.Keys{Row: make([]uint32, len(list)), Table: make([]*branch.Key, 0, len(list))}
-	for i, key := range list {
-		ordinal, known := ordinals[key]
-		if !known {
-			ordinal = uint32(len(keys.Table))
-			ordinals[key] = ordinal
-			keys.Table = append(keys.Table, key)
-		}
-		keys.Row[i] = ordinal
-	}
-	if len(keys.Table) == 1 {
-		keys.Row = nil
-	}
-	return keys
+	return operator.KeysOf(keys)
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 
 	"nervix/generated/failure"
-	"nervix/runtime/batch"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
 )
@@ -36,19 +35,6 @@ func (h *Host) Halves(r *operator.Rows, err error) (parts []*operator.Rows) {
 	return parts
 }
 
-// widestKey returns the text of the largest branch key in bytes.
-func widestKey(keys batch.Keys) (widest int) {
-	for _, key := range keys.Table {
-		bytes := 0
-		for _, value := range key.Values {
-			text, _ := value.(string)
-			bytes += len(text)
-		}
-		widest = max(widest, bytes)
-	}
-	return widest
-}
-
 // FailAll settles rows for which a program gave no result, because the task ends, by a failed function or by a defect.
 func (h *Host) FailAll(r *operator.Rows, err error) {
 	if errors.Is(err, failure.CodeExecutionStopped) {
@@ -77,16 +63,16 @@ func (o *output) runHalves(ctx context.Context, r *operator.Rows, err error) {
 	for _, part := range t.host.Halves(r, err) {
 		switch {
 		case !t.staging:
-			o.run(ctx, part)
+			o.Run(ctx, part)
 			o.makeRoom(ctx)
 		case !t.persisting:
 			t.postponed = append(t.postponed, postponed{o, part})
 		case t.persistBytes < maximumPersisted:
-			o.run(ctx, part)
+			o.Run(ctx, part)
 		default:
-			failed := make([]FailedRow, part.Frame.Rows)
+			failed := make([]operator.FailedRow, part.Frame.Rows)
 			for row := range failed {
-				failed[row] = FailedRow{
+				failed[row] = operator.FailedRow{
 					Row: int32(row), Code: "evaluation", Operation: program.OperationSet.String(), Index: -1, Cause: errTooLargeToPersist, Share: part.Acks.Remove(row),
 				}
 			}
@@ -100,7 +86,7 @@ func (t *Task) runPostponed(ctx context.Context) {
 	list := t.postponed
 	t.postponed = nil
 	for _, p := range list {
-		p.out.run(ctx, p.rows)
+		p.out.Run(ctx, p.rows)
 		p.out.makeRoom(ctx)
 	}
 }

@@ -7,9 +7,9 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
-	"nervix/runtime/node/dedup"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/node/outbox"
+	"nervix/runtime/node/position"
 	"nervix/runtime/partition"
 	"nervix/runtime/store/nodestate"
 	"nervix/runtime/store/statename"
@@ -22,18 +22,6 @@ type State struct {
 	name       string // of the transform's state
 	branch     string // of its step; empty for none
 }
-
-// noState is the state of a transform that has none beside its write-ahead state.
-type noState struct{}
-
-func (noState) PassTo(operator.Transform, statename.Carry) bool    { return true }
-func (noState) Size() operator.Size                                { return operator.Size{} }
-func (noState) Discard()                                           {}
-func (noState) Capture(bool) nodestate.Changes                     { return nodestate.Changes{} }
-func (noState) Saving(bool, error)                                 {}
-func (noState) Shape() (nodestate.Shape, map[string]*arrow.Schema) { return nodestate.Shape{}, nil }
-func (noState) Add(nodestate.Section)                              {}
-func (noState) Finish(*branch.Cited) operator.StoppedState         { return noState{} }
 
 // TakeState returns the state of a stopped task; nil when its kind has none, or it has never got it.
 func (t *Task) TakeState() *State {
@@ -62,7 +50,7 @@ func (s *State) PassTo(t *Task) (purged operator.Size) {
 	s.writeAhead.mu.Lock()
 	defer s.writeAhead.mu.Unlock()
 	s.writeAhead.outbox.SkipWait()
-	if carry, continues := statename.Continues(s.name, t.meaning); continues && s.transform.PassTo(t.work.(*processor).Transform, carry) {
+	if carry, continues := statename.Continues(s.name, t.meaning); continues && s.transform.PassTo(t.Transform(), carry) {
 		return operator.Size{}
 	}
 	return s.Purge()
@@ -86,7 +74,7 @@ func (s *State) Follow(in *revision.ExecutionRevision, planned *revision.Node) (
 func (s *State) Purge() operator.Size {
 	size := s.transform.Size()
 	s.transform.Discard()
-	s.transform = noState{}
+	s.transform = operator.NoState{}
 	return size
 }
 
@@ -99,7 +87,7 @@ func (s *State) Discard(lost func(operator.Size)) {
 	lost(size)
 }
 
-// Saved returns the part of the state that outlives the process. It is nil unless Saves is true.
+// Saved returns the part of the state that outlives the process. It is nil unless the transform is an operator.Stateful.
 func (t *Task) Saved() nodestate.Part {
 	if t.writeAhead == nil {
 		return nil
@@ -127,30 +115,14 @@ type Restoring struct {
 	convert func(table string, saved nodestate.Table) nodestate.Table
 }
 
-// Saves reports whether a node is a processor with saved state.
-func Saves(in *revision.ExecutionRevision, planned *revision.Node) bool {
-	return restorerOf(in, planned) != nil
-}
-
-func restorerOf(in *revision.ExecutionRevision, planned *revision.Node) operator.RestoredTransform {
-	if plan, is := planned.Plan.(*revision.Processor); is {
-		return revision.VisitProcessorOperation[operator.RestoredTransform](plan.Operation, restorers{in, planned})
-	}
-	return nil
-}
-
-// NewRestoring begins a restore. It returns nil for a node that saves nothing.
-func NewRestoring(env *operator.Environment, planned *revision.Node) *Restoring {
-	transform := restorerOf(env.Revision, planned)
-	if transform == nil {
-		return nil
-	}
+// NewRestoring begins the restore of a processor. Package kinds has what collects the state of its transform.
+func NewRestoring(env *operator.Environment, planned *revision.Node, transform operator.RestoredTransform) *Restoring {
 	return newRestoring(env, planned, transform, meaningOf(planned).Text, branch.NewCited(env.Registry(planned.Branch), env.Clock.Now()))
 }
 
 // NewSalvaging begins a restore of the finished results and positions alone, which outlive a change of meaning.
 func NewSalvaging(env *operator.Environment, planned *revision.Node) *Restoring {
-	return newRestoring(env, planned, noState{}, "", branch.NewCited(nil, 0))
+	return newRestoring(env, planned, operator.NoState{}, "", branch.NewCited(nil, 0))
 }
 
 func newRestoring(env *operator.Environment, planned *revision.Node, transform operator.RestoredTransform, name string, cited *branch.Cited) *Restoring {
@@ -160,12 +132,6 @@ func newRestoring(env *operator.Environment, planned *revision.Node, transform o
 		transform: transform, writeAhead: c, results: c.outbox.Restore(), cited: cited.Only(part), name: name,
 		branch: branchOf(env.Revision, planned), part: part, savedAmong: 1,
 	}
-}
-
-// restorers is the visitor of NewRestoring.
-type restorers struct {
-	revision *revision.ExecutionRevision
-	planned  *revision.Node
 }
 
 // From tells that the state was saved under another name, from which it continues. It comes before Shape.
@@ -186,20 +152,17 @@ func (r *Restoring) Shape() nodestate.Shape {
 		if name == partitionsTable {
 			return savedPartitions
 		}
-		return cmp.Or(tables[name], dedup.PositionsShape(name), outbox.Shape(name, found), r.cited.Shape(name, found))
+		return cmp.Or(tables[name], position.Shape(name), outbox.Shape(name, found), r.cited.Shape(name, found))
 	}
 	return shape
 }
 
 // Add applies one section. It never fails.
 func (r *Restoring) Add(from nodestate.Section) error {
-	if _, hasKeys := r.transform.(*restoredKeys); hasKeys {
-		from.Rows = ownKeys(from.Rows, r.part)
-	}
 	r.transform.Add(from)
 	r.cited.Add(from)
 	for _, table := range from.Named {
-		if dedup.PositionsShape(table.Name) != nil {
+		if position.Shape(table.Name) != nil {
 			r.writeAhead.seen.Restore(table)
 		}
 		if table.Name == partitionsTable && table.Rows() > 0 {
@@ -217,7 +180,7 @@ func (r *Restoring) FromArchive() { r.archived = true }
 func (r *Restoring) State(wentBack bool) *State {
 	r.results.Finish(wentBack, r.archived || r.savedAmong != r.part.Count)
 	if r.part.Count > 1 {
-		divideResults(r.writeAhead.outbox, r.part, r.branch)
+		outbox.DivideResults(r.writeAhead.outbox, r.part, r.branch)
 	}
 	transform := r.transform.Finish(r.cited)
 	if counting, is := transform.(interface{ LeaveCounts() }); is && r.part.Number >= r.savedAmong {
@@ -226,39 +189,7 @@ func (r *Restoring) State(wentBack bool) *State {
 	return &State{transform, r.writeAhead, r.name, r.branch}
 }
 
-// meaningOf returns the name that the control plane gives to the state of a node. A plan without one is named by itself.
+// meaningOf returns the name that the control plane gives to the state of a step. The name is empty for a step without state.
 func meaningOf(planned *revision.Node) *revision.StateMeaning {
-	if planned.State != nil {
-		return planned.State
-	}
-	own := &revision.StateMeaning{}
-	if plan, is := planned.Plan.(*revision.Processor); is {
-		switch operation := plan.Operation.(type) {
-		case *revision.WindowProcessor:
-			own.Text = string(operation.StateFingerprint)
-		case *revision.Deduplicator:
-			digest, _ := operation.Keys.Digest()
-			own.Text = string(digest[:])
-		}
-	}
-	return own
-}
-
-// transformOf returns the transform of a task if it is a processor of kind T.
-func transformOf[T operator.Transform](t *Task) (found T, is bool) {
-	if p, isProcessor := t.work.(*processor); isProcessor {
-		found, is = p.Transform.(T)
-	}
-	return found, is
-}
-
-// roleOf returns the operation of a task, or the transform of a processor, if that has a role.
-func roleOf[T any](t *Task) (found T, is bool) {
-	p, isProcessor := t.work.(*processor)
-	if isProcessor {
-		found, is = p.Transform.(T)
-	} else {
-		found, is = t.work.(T)
-	}
-	return found, is
+	return cmp.Or(planned.State, &revision.StateMeaning{})
 }

@@ -32,19 +32,24 @@ type Task struct {
 	part           partition.Part
 	work           operator.Operation
 	notices        *connector.Notices // nil for a step that has none to give
-	// source, timed and stateful are the other roles of the operation; nil where it has none.
-	source   operator.Source
-	timed    operator.Timed
-	stateful operator.Stateful
-	clock    clock.Clock // of the operation's deadlines
-	outputs  []*output
+	// source, timed, stateful and concluding are the other roles of the operation; nil where it has none.
+	source     operator.Source
+	timed      operator.Timed
+	stateful   operator.Stateful
+	concluding operator.Concluding
+	clock      clock.Clock // of the operation's deadlines
+	outputs    []*output
 	// errors are the send sides of error and timeout routes; they buffer like outputs but take no rows of
 	// their own.
-	errors  []*output
-	inputs  []*input
-	machine program.Machine
+	errors []*output
+	inputs []*input
+	// rightInputs counts the last inputs, which are the right side of a join.
+	rightInputs int
+	machine     program.Machine
 	// readsClock tells that a program calls now().
 	readsClock bool
+	// redates is the answer of operator.Kind.Redates.
+	redates bool
 	// overtaken tells that the input of a replay has ended, and that no window waits for what the task retains.
 	overtaken bool
 	// datesBranches is set by DateBranches. gathering tells that Interleave processes the input gatheringFor,
@@ -83,12 +88,11 @@ type Task struct {
 	// forSubscribers tells that the task carries rows to subscriptions, whose loss is not that of records.
 	forSubscribers bool
 	// needs are those of the task, and asked those of the tasks downstream. See Link.
-	needs    Needs
+	needs    operator.Needs
 	followed [2]Followed
 	asked    atomic.Uint32
-	counted  atomic.Bool              // another task has asked for positions
-	upstream atomic.Pointer[upstream] // that of its left side, for a join
-	sides    operator.Sides           // of a join
+	counted  atomic.Bool                 // another task has asked for positions
+	upstream [2]atomic.Pointer[upstream] // by side
 	barriers barriers
 	worked   int // what was taken from the backlog so far
 
@@ -108,16 +112,14 @@ type Task struct {
 	mode     atomic.Uint32 // a Mode
 	hurried  atomic.Bool   // some of the rows that wait here may be
 	// working is true while a batch is being processed; pending counts buffered rows after it.
-	working        atomic.Bool
-	pending        atomic.Int64
-	moves          atomic.Uint64
-	retained, late atomic.Int64  // rows; see Retains and Late
-	skipped        atomic.Uint64 // rows; see Skipped
-	remembered     atomic.Int64
-	watermark      atomic.Pointer[int64]
-	closes         atomic.Pointer[int64]
-	lost           int // rows that ended with the task for good
-	evicted        int // rows on their way that ended with their branches
+	working  atomic.Bool
+	pending  atomic.Int64
+	moves    atomic.Uint64
+	retained atomic.Int64  // rows; see Retains
+	skipped  atomic.Uint64 // rows; see Skipped
+	readings operator.Readings
+	lost     int // rows that ended with the task for good
+	evicted  int // rows on their way that ended with their branches
 }
 
 // input is one consumed relay.
@@ -144,7 +146,9 @@ func newTask(env *operator.Environment, unit revision.Identity) *Task {
 	t.identity.Name, t.part = partition.Parse(unit.Name)
 	t.unrouted = newErrorCounter(env, t.identity, revision.ErrorActionLog)
 	t.notify, t.requests, t.ended = make(chan struct{}, 1), make(chan request, requestQueue), make(chan struct{})
-	t.upstream.Store(&upstream{hops: []hop{{task: t}}})
+	for side := range t.upstream {
+		t.upstream[side].Store(newUpstream(hop{task: t}))
+	}
 	return t
 }
 
@@ -260,11 +264,7 @@ func (t *Task) Call(ctx context.Context, run func(ctx context.Context)) error {
 // waited for: a busy input could hold the caller for ever.
 func (t *Task) Flush(ctx context.Context) error {
 	return t.Call(ctx, func(ctx context.Context) {
-		for left := t.backlog(); left > 0 && t.step(ctx); left-- {
-		}
-		for i := range t.inputs {
-			t.processCollected(ctx, i)
-		}
+		t.host.ProcessQueued(ctx, context.Background())
 		t.states.retry(ctx)
 		t.work.Flush(ctx)
 		t.awaitWrite(ctx)
@@ -323,14 +323,8 @@ func (t *Task) Pending() int { return int(t.pending.Load()) }
 // Retains returns the number of rows in the state, with the results that no consumer has taken yet.
 func (t *Task) Retains() int { return int(t.retained.Load()) }
 
-// Late returns the number of late rows that a window processor has met.
-func (t *Task) Late() int64 { return t.late.Load() }
-
-// Watermark returns that of ALIGNED windows; nil while there is none.
-func (t *Task) Watermark() *int64 { return t.watermark.Load() }
-
-// Closes returns the watermark at which the next ALIGNED window closes; nil while none has rows.
-func (t *Task) Closes() *int64 { return t.closes.Load() }
+// Readings returns the figures that the transform shows.
+func (t *Task) Readings() *operator.Readings { return &t.readings }
 
 // Now returns the domain time. It is safe for concurrent use.
 func (t *Task) Now() int64 { return t.clock.Now() }
@@ -534,3 +528,16 @@ func (t *Task) measure() {
 	t.pending.Store(int64(pending))
 	t.accountRoutes()
 }
+
+// SetMode adds a mode to those of the task, or takes it away. It does not wait for the task.
+func (t *Task) SetMode(mode operator.Mode, on bool) {
+	if on {
+		t.mode.Or(uint32(mode))
+	} else {
+		t.mode.And(^uint32(mode))
+	}
+	t.wakeUp()
+}
+
+// in reports whether the task is in any of the modes.
+func (t *Task) in(modes operator.Mode) bool { return operator.Mode(t.mode.Load())&modes != 0 }

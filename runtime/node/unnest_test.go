@@ -14,8 +14,9 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/node/dedup"
+	"nervix/runtime/node/junction"
 	"nervix/runtime/node/nodetest"
+	"nervix/runtime/node/position"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -74,8 +75,8 @@ func TestALongListLeavesInBoundedParts(t *testing.T) {
 		root, published := unnesting(t).feedLists(nil, o)
 		next := int64(0)
 		for _, b := range published {
-			require.LessOrEqual(t, b.Rows, unnestedRows)
-			require.Less(t, columnar.Bytes(b.Columns), int64(unnestedBytes+2*len(o.tenant)))
+			require.LessOrEqual(t, b.Rows, junction.UnnestedRows)
+			require.Less(t, columnar.Bytes(b.Columns), int64(junction.UnnestedBytes+2*len(o.tenant)))
 			for _, value := range b.Columns[1].(*array.Int64).Int64Values() {
 				require.Equal(t, next, value)
 				next++
@@ -90,7 +91,7 @@ func TestALongListLeavesInBoundedParts(t *testing.T) {
 
 // A second delivery is cut into other parts, and meets positions that were saved and restored.
 func TestStateCountsEveryElementOnce(t *testing.T) {
-	log, seen := &ack.Log{ID: 7}, dedup.Positions{}
+	log, seen := &ack.Log{ID: 7}, position.Set{}
 	fresh := func(orders ...order) (count int) {
 		_, published := unnesting(t).feedLists(log, orders...)
 		seen.BeginBatch()
@@ -113,7 +114,7 @@ func TestStateCountsEveryElementOnce(t *testing.T) {
 
 	var changes nodestate.Changes
 	seen.Capture(&changes, false)
-	seen = dedup.Positions{}
+	seen = position.Set{}
 	for _, table := range changes.Named {
 		named, err := table()
 		require.NoError(t, err)

@@ -3,10 +3,8 @@ package node
 import (
 	"cmp"
 	"slices"
-	"sync/atomic"
 
-	"github.com/zeebo/xxh3"
-
+	"nervix/generated/message"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
 	"nervix/runtime/watermark"
@@ -14,15 +12,18 @@ import (
 
 // upstream is what feeds a task, or one side of a join. It never changes.
 type upstream struct {
-	hops    []hop // in the order of the flow; the last one is the task
-	sources []watermark.Progress
-	names   []int64 // hashes of those of the sources, which are stored
-	// undated tells that no source has TIMESTAMP AT. Marks do not show that behind a step that stores its rows.
-	undated bool
-	// arrivals tells that some source has none.
-	arrivals bool
-	// redated tells that a step on the way gives its rows new times.
-	redated bool
+	operator.Upstream
+	hops []hop // in the order of the flow; the last one is the task
+}
+
+func newUpstream(hops ...hop) *upstream {
+	u := &upstream{hops: hops}
+	u.Send = func(known message.Barrier) *operator.Probe {
+		b := &barrier{hops: u.hops, Probe: operator.Probe{Barrier: known}}
+		b.send()
+		return &b.Probe
+	}
+	return u
 }
 
 // Source is an ingestor somewhere before a task.
@@ -32,7 +33,7 @@ type Source struct {
 	Dated    bool
 }
 
-// Followed are the sources before some inputs of a task. Redated tells that Redates holds for a step between.
+// Followed are the sources before some inputs of a task. Redated tells that a step between gives its rows new times.
 type Followed struct {
 	Sources []Source
 	Redated bool
@@ -41,9 +42,6 @@ type Followed struct {
 // Follow tells a task all of its sources, since Link finds only those whose rows stay on this cluster node. A join gets
 // those of each side. It counts from the next Link on.
 func (t *Task) Follow(followed ...Followed) { copy(t.followed[:], followed) }
-
-// SourceNumber returns the hash under which the time of an ingestor is stored.
-func SourceNumber(name string) int64 { return int64(xxh3.HashString(name)) }
 
 // Progress returns that of an ingestor; nil for other nodes.
 func (t *Task) Progress() *watermark.Source {
@@ -58,26 +56,25 @@ func (t *Task) Progress() *watermark.Source {
 func Link(tasks []*Task) {
 	linkConnections(tasks)
 	publishers := publishersOf(tasks)
-	asked, counted := map[*Task]Needs{}, map[*Task]bool{}
+	asked, counted := map[*Task]operator.Needs{}, map[*Task]bool{}
 	for _, t := range tasks {
 		if t.needs == 0 {
 			continue
 		}
-		link := func(kept *atomic.Pointer[upstream], inputs []*input, followed Followed) {
-			found := t.findUpstream(publishers, inputs, followed)
+		link := func(side int) {
+			kept, found := &t.upstream[side], t.findUpstream(publishers, t.inputsOf(side), t.followed[side])
 			for _, h := range found.hops {
 				asked[h.task] |= t.needs
-				counted[h.task] = counted[h.task] || h.task != t && t.needs&needsPositions != 0
+				counted[h.task] = counted[h.task] || h.task != t && t.needs&operator.NeedsPositions != 0
 			}
 			if !found.equal(kept.Load()) {
 				kept.Store(found)
 				t.wakeUp()
 			}
 		}
-		link(&t.upstream, t.leftInputs(), t.followed[operator.Left])
-		join, is := t.sides.(*sides)
-		if is {
-			link(&join.right, t.inputs[join.leftInputs:], t.followed[operator.Right])
+		link(operator.Left)
+		if t.Joins() {
+			link(operator.Right)
 		}
 	}
 	for _, t := range tasks {
@@ -85,7 +82,7 @@ func Link(tasks []*Task) {
 		t.asked.Store(uint32(asked[t]))
 		progress := t.Progress()
 		if progress != nil {
-			progress.Want(asked[t]&needsProgress != 0)
+			progress.Want(asked[t]&operator.NeedsProgress != 0)
 		}
 	}
 }
@@ -114,25 +111,31 @@ func publishersOf(tasks []*Task) map[*relay.Relay][]*Task {
 }
 
 // isAsked reports whether the task or one downstream has a need.
-func (t *Task) isAsked(need Needs) bool { return (t.needs|Needs(t.asked.Load()))&need != 0 }
+func (t *Task) isAsked(need operator.Needs) bool {
+	return (t.needs|operator.Needs(t.asked.Load()))&need != 0
+}
 
-// leftInputs returns the inputs whose rows give the results their times. Only a join has others.
-func (t *Task) leftInputs() []*input {
-	join, is := t.sides.(*sides)
-	if is {
-		return t.inputs[:join.leftInputs]
+// Joins reports whether the task has two sides, which each have their own sources.
+func (t *Task) Joins() bool { return t.rightInputs > 0 }
+
+// inputsOf returns the inputs of a side. The rows of the left side give the results their times.
+func (t *Task) inputsOf(side int) []*input {
+	firstRight := len(t.inputs) - t.rightInputs
+	if side == operator.Left {
+		return t.inputs[:firstRight]
 	}
-	return t.inputs
+	return t.inputs[firstRight:]
 }
 
 func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task, own []*input, followed Followed) *upstream {
-	found, leading := &upstream{undated: true, redated: followed.Redated}, map[*Task][]*relay.Relay{}
+	found, leading := newUpstream(), map[*Task][]*relay.Relay{}
+	found.Undated, found.Redated = true, followed.Redated
 	var visit func(at *Task)
 	visit = func(at *Task) {
-		inputs := at.leftInputs()
+		inputs := at.inputsOf(operator.Left)
 		if at == t {
 			inputs = own
-		} else if at.redates() {
+		} else if at.redates {
 			inputs = nil
 		}
 		for _, in := range inputs {
@@ -167,42 +170,13 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task, own []*input, f
 
 func (u *upstream) equal(other *upstream) bool {
 	same := func(a, b hop) bool { return a.task == b.task && slices.Equal(a.relays, b.relays) }
-	return slices.EqualFunc(u.hops, other.hops, same) && slices.Equal(u.sources, other.sources) &&
-		u.undated == other.undated && u.arrivals == other.arrivals && u.redated == other.redated
+	return slices.EqualFunc(u.hops, other.hops, same) && slices.Equal(u.Sources, other.Sources) &&
+		u.Undated == other.Undated && u.Arrivals == other.Arrivals && u.Redated == other.Redated
 }
 
 func (u *upstream) add(s Source) {
-	u.undated, u.arrivals = u.undated && !s.Dated, u.arrivals || !s.Dated
-	if !slices.Contains(u.sources, s.Progress) {
-		u.sources, u.names = append(u.sources, s.Progress), append(u.names, SourceNumber(s.Name))
+	u.Undated, u.Arrivals = u.Undated && !s.Dated, u.Arrivals || !s.Dated
+	if !slices.Contains(u.Sources, s.Progress) {
+		u.Sources, u.Names = append(u.Sources, s.Progress), append(u.Names, operator.SourceNumber(s.Name))
 	}
-}
-
-// dated reports whether all rows have the times that their sources have read from them.
-func (u *upstream) dated() bool { return len(u.sources) > 0 && !u.arrivals && !u.redated }
-
-// files reports whether all sources read files on this cluster node.
-func (u *upstream) files() bool {
-	return len(u.sources) > 0 && !slices.ContainsFunc(u.sources, func(source watermark.Progress) bool {
-		local, is := source.(*watermark.Source)
-		return !is || !local.Lists()
-	})
-}
-
-// ownTimes reports whether the latest row of a window does not tell how far a source has come, because there is more than
-// one ingestor or the row has another time. An endpoint has a source on each cluster node.
-func (u *upstream) ownTimes() bool {
-	return u.redated || slices.ContainsFunc(u.names, func(name int64) bool { return name != u.names[0] })
-}
-
-// latest returns the latest time that the sources of an ingestor have read.
-func (u *upstream) latest(name int64) int64 {
-	latest := watermark.None
-	for i, source := range u.sources {
-		if u.names[i] == name {
-			read, _ := source.Latest()
-			latest = max(latest, read)
-		}
-	}
-	return latest
 }

@@ -13,7 +13,10 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/node/dealer"
 	"nervix/runtime/node/nodetest"
+	"nervix/runtime/node/operator"
+	"nervix/runtime/node/window"
 	"nervix/runtime/partition"
 	"nervix/runtime/store/nodestate"
 )
@@ -49,7 +52,7 @@ func TestAnEmissionWaitsUntilTheLastOneWasTaken(t *testing.T) {
 	}
 	require.Empty(t, d.published(2))
 	next, _ := d.task.deadline()
-	require.Greater(t, next, int64(shortestProbe), "the consumer wakes the task")
+	require.Greater(t, next, int64(operator.ShortestProbe), "the consumer wakes the task")
 	first.Acks.Resolve(nil)
 	d.at(500)
 	second := d.inboxes[2].Take()
@@ -100,7 +103,7 @@ func TestAnEmissionWaitsForNoCommit(t *testing.T) {
 	require.True(t, commit.Hurried())
 	require.Empty(t, d.task.Notices())
 	d.at(d.clock.Time + 61*second)
-	require.Equal(t, delayWarning, d.task.Notices()[0].Text)
+	require.Contains(t, d.task.Notices()[0].Text, "its totals are more than a minute late")
 	for _, b := range staged {
 		b.Acks.Resolve(nil)
 	}
@@ -152,8 +155,8 @@ func TestARankingIsEmittedAsAWhole(t *testing.T) {
 }
 
 func TestGroupsExpireWithoutAResultAndFreeTheirBranch(t *testing.T) {
-	plan, window := totals(revision.AggregateSum, revision.AggregateRows)
-	window.Emit.TTL = 100
+	plan, windows := totals(revision.AggregateSum, revision.AggregateRows)
+	windows.Emit.TTL = 100
 	d := drive(t, plan)
 	d.task.work.Start()
 	d.feed(0, order{"a", 1})
@@ -170,12 +173,12 @@ func TestGroupsExpireWithoutAResultAndFreeTheirBranch(t *testing.T) {
 // Each tenant has a window that has closed, one that is open, and a change that is not emitted yet.
 func TestHeirsGoOnWithTheTotalsOfTheirBranches(t *testing.T) {
 	const tenants, width, heirs = 12, 1000, 3
-	plan, window := totals(revision.AggregateCountDistinct, revision.AggregateApproxCountDistinct)
-	window.Width.Duration, window.Step.Duration, window.Alignment = width, width, &revision.Alignment{}
+	plan, windows := totals(revision.AggregateCountDistinct, revision.AggregateApproxCountDistinct)
+	windows.Width.Duration, windows.Step.Duration, windows.Alignment = width, width, &revision.Alignment{}
 	d := drive(t, plan)
 	d.env.Saves = true
 	parts := []partition.Part{{Number: 0, Count: heirs}, {Number: 1, Count: heirs}, {Number: 2, Count: heirs}}
-	dealer := NewDealer(nodestate.Place{}, "by_tenant", parts, false)
+	dealer := dealer.New(nodestate.Place{}, "by_tenant", parts, false)
 	write := func(whole bool) {
 		changes, err := d.task.Saved().Capture(t.Context(), whole)
 		require.NoError(t, err)
@@ -215,8 +218,7 @@ func TestHeirsGoOnWithTheTotalsOfTheirBranches(t *testing.T) {
 		}
 		write(false)
 		if phase.first == 10 {
-			w, _ := transformOf[*windowProcessor](d.task)
-			w.windows.Closed = width
+			d.task.stateful.SavedPart().(*window.Set).Closed = width
 			d.at(width + 400)
 			write(false)
 			write(false)
@@ -227,7 +229,7 @@ func TestHeirsGoOnWithTheTotalsOfTheirBranches(t *testing.T) {
 	for heir, part := range parts {
 		d = drive(t, plan)
 		planned := &revision.Node{Identity: revision.Identity{Name: part.Name("sums")}, Branch: revision.BranchContract{Branched: true}, Plan: plan}
-		restoring := NewRestoring(d.env, planned)
+		restoring := restoringOf(d.env, planned)
 		reader := nodestate.NewReader(nodestate.Place{}, restoring.Shape().Named, restoring.Add)
 		share, err := dealer.Share(heir)
 		require.NoError(t, err)

@@ -8,9 +8,9 @@ import (
 
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
-	"nervix/runtime/node/dedup"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/node/outbox"
+	"nervix/runtime/node/position"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -36,7 +36,7 @@ type writeAhead struct {
 	// mu is held while the transform changes and while it is captured. Nothing is published under it, so that a
 	// task at a full relay keeps nobody from saving.
 	mu      sync.Mutex
-	seen    dedup.Positions
+	seen    position.Set
 	outbox  *outbox.Outbox
 	settled func()    // is told when consumers have settled a result
 	waiting []ack.Set // for the next write
@@ -62,7 +62,7 @@ func (t *Task) keep(c *writeAhead) {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		c.outbox.EnterBranch(t.branchName)
-		divideResults(c.outbox, t.part, t.branchName)
+		outbox.DivideResults(c.outbox, t.part, t.branchName)
 	}
 }
 
@@ -100,6 +100,12 @@ func (c *writeAhead) want() uint64 {
 	c.wanted = c.captured + 1
 	c.urge()
 	return c.wanted
+}
+
+// acknowledge settles shares with the outcome of the next write. The caller holds the lock.
+func (c *writeAhead) acknowledge(shares ack.Set) {
+	c.waiting = append(c.waiting, shares)
+	c.want()
 }
 
 // changeState runs a change of the transform, then publishes those of its results that need not wait.
@@ -147,7 +153,7 @@ func (t *Task) takeOver(r *operator.Rows) {
 		switch {
 		case !share.Awaited():
 			fresh = append(fresh, int32(row))
-		case dismiss(share):
+		case operator.Dismiss(share):
 			r.Acks.Remove(row)
 		case c.failed != nil:
 			// A sender without positions would add another copy with each attempt.
@@ -166,8 +172,8 @@ func (t *Task) takeOver(r *operator.Rows) {
 	}
 	c.gather(r.Acks)
 	// A repetition waits too: the write that holds its first copy may still fail.
-	c.waiting, r.Acks = append(c.waiting, r.Acks), ack.Set{}
-	c.want()
+	c.acknowledge(r.Acks)
+	r.Acks = ack.Set{}
 	if len(fresh) < r.Frame.Rows {
 		r.Frame.Selection = fresh
 	}

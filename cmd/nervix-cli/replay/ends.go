@@ -45,7 +45,7 @@ func relayUses(of *revision.ExecutionRevision) []relayUse {
 	for _, plan := range nodes[*revision.Processor](of) {
 		read(plan.Inputs, plan.States)
 		route(plan.Routes)
-		for _, side := range offline.SideRelays(plan.Operation) {
+		for _, side := range offline.SideRelays(plan) {
 			uses[side].failed = true
 		}
 	}

@@ -20,7 +20,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/connector"
-	"nervix/runtime/node/dedup"
+	"nervix/runtime/node/position"
 )
 
 // exact is a broker with the topics t and positions, and the log that the rows of its emitters come from.
@@ -41,7 +41,7 @@ func newExact(t *testing.T) *exact {
 func (x *exact) open(emitter string, o connector.Ownership, settings ...string) connector.Sink {
 	sink, err := System().OpenSink(x.t.Context(), connector.SinkConfig{
 		Domain: "d", Emitter: emitter, Client: client(address(x.cluster), settings...), Sink: &revision.KafkaSink{Topic: x.target, Positions: "positions"},
-		Delivery: acknowledged(revision.AckModeParallel, 10), Written: &dedup.Positions{}, Ownership: o,
+		Delivery: acknowledged(revision.AckModeParallel, 10), Written: &position.Set{}, Ownership: o,
 	})
 	require.NoError(x.t, err)
 	x.t.Cleanup(func() { require.NoError(x.t, sink.Close(context.Background())) })

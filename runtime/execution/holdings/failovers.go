@@ -8,7 +8,7 @@ import (
 
 	"nervix/generated/driver"
 	"nervix/generated/revision"
-	"nervix/runtime/node"
+	"nervix/runtime/node/kinds"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
@@ -95,7 +95,7 @@ func hasState(desired *revision.ExecutionRevision, step *revision.Node) bool {
 	if ingestor, is := step.Plan.(*revision.Ingestor); is {
 		return driver.UseSource(ingestor.Source).OwnsOffsets
 	}
-	return node.Saves(desired, step)
+	return kinds.Saves(desired, step)
 }
 
 // tellArrival reports that a step with state has failed over to this node.

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/node"
+	"nervix/runtime/node/kinds"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/replica"
 	"nervix/runtime/store/nodestate"
@@ -170,7 +171,7 @@ func (h *Holdings) Receive(env *operator.Environment, taskOf func(revision.Ident
 			at := slices.IndexFunc(env.Revision.Relays, func(plan revision.Relay) bool { return plan.Name == r.step.Name })
 			h.loadRows(env, &env.Revision.Relays[at], rows)
 			rows.state.Complete()
-		case !node.Saves(env.Revision, step): // a source loads its offsets itself
+		case !kinds.Saves(env.Revision, step): // a source loads its offsets itself
 		case taskOf(r.step) == nil:
 			h.hold(r.step, h.stateOf(env, step))
 		default:

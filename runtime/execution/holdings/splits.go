@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"nervix/generated/revision"
-	"nervix/runtime/node"
+	"nervix/runtime/node/dealer"
 	"nervix/runtime/partition"
 	"nervix/runtime/replica"
 	"nervix/runtime/store/nodestate"
@@ -46,6 +46,6 @@ func dealOf(desired *revision.ExecutionRevision, step revision.Identity) replica
 		branch = desired.Branches[planned.Branch.Branch].Name
 	}
 	return func(source nodestate.Place, heirs []partition.Part, mixed bool) replica.Dealer {
-		return node.NewDealer(source, branch, heirs, mixed)
+		return dealer.New(source, branch, heirs, mixed)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/node"
+	"nervix/runtime/node/kinds"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 	"nervix/runtime/report"
@@ -71,10 +72,11 @@ func (h *Holdings) stateOf(env *operator.Environment, step *revision.Node) *node
 	if state := h.take(place); state != nil {
 		return state
 	}
-	restoring := node.NewRestoring(env, step)
-	if restoring == nil || h.config.Store == nil {
+	transform := kinds.Restore(env.Revision, step)
+	if transform == nil || h.config.Store == nil {
 		return nil
 	}
+	restoring := node.NewRestoring(env, step, transform)
 	fingerprint, carry, converts := h.savedAs(place, fingerprintOf(step.State), step.State)
 	if converts {
 		restoring.From(carry)
@@ -119,7 +121,7 @@ func (h *Holdings) Keep(task *node.Task) { h.hold(task.Identity(), task.TakeStat
 func (h *Holdings) Load(env *operator.Environment, runs Runs) {
 	for i := range env.Revision.Nodes {
 		step := &env.Revision.Nodes[i]
-		if !runs(step.Identity) || !node.Saves(env.Revision, step) || h.await(env.Revision, step.Identity) {
+		if !runs(step.Identity) || !kinds.Saves(env.Revision, step) || h.await(env.Revision, step.Identity) {
 			continue
 		}
 		if held, exists := h.entries[PlaceOf(h.config.Domain, step.Identity)].(stopped); exists {

@@ -53,7 +53,7 @@ func (r *Replay) tell(cursors []*cursor) (changed bool) {
 		c.unread, c.behind, changed = unread, behind, changed || unread != c.unread || behind != c.behind
 	}
 	for _, join := range r.joins {
-		join.Stir()
+		join.SourcesMoved()
 	}
 	return changed
 }

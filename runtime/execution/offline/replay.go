@@ -23,6 +23,7 @@ import (
 	"nervix/runtime/guest"
 	"nervix/runtime/hashmap"
 	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
 	"nervix/runtime/store/content"
@@ -167,7 +168,7 @@ func (r *Replay) Advance(ctx context.Context, to int64) error {
 func (r *Replay) Finish(ctx context.Context) ([]Leftover, error) {
 	r.begin(ctx, r.config.Start)
 	for _, task := range r.tasks {
-		task.SetMode(node.Suspended, true)
+		task.SetMode(operator.Suspended, true)
 	}
 	r.runOut(ctx)
 	var left []Leftover

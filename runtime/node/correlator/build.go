@@ -12,7 +12,6 @@ import (
 	"nervix/runtime/store/statename"
 )
 
-// A kind that lacks a method of its role would silently have no timers or no state.
 var _ interface {
 	operator.Sided
 	operator.Interleaved
@@ -20,8 +19,26 @@ var _ interface {
 	operator.Stateful
 } = (*correlator)(nil)
 
-// New builds a correlator. The schemas are those that programs over its inputs can read.
-func New(host operator.Host, b operator.Builder, plan *revision.Correlator, schemas program.Schemas) operator.Transform {
+// Kind is the operator.Kind of a correlator.
+type Kind struct{ Plan *revision.Correlator }
+
+// Needs implements operator.Kind.
+func (Kind) Needs() operator.Needs { return operator.NeedsPositions }
+
+// SideRelays implements operator.Kind.
+func (k Kind) SideRelays() []uint32 { return operator.Relays(k.Plan.LeftTimeout, k.Plan.RightTimeout) }
+
+// Redates implements operator.Kind.
+func (Kind) Redates() bool { return false }
+
+// Restore implements operator.Kind.
+func (k Kind) Restore(from operator.Planned) operator.RestoredTransform {
+	return &restoredWaiting{Restoring: correlate.NewRestoring(from.Input, &from.Revision.Schemas[k.Plan.RightSchema])}
+}
+
+// Build implements operator.Kind.
+func (k Kind) Build(host operator.Host, b operator.Builder) operator.Transform {
+	plan, schemas := k.Plan, b.PairedInputs(host.Env().Schema(k.Plan.RightSchema))
 	c := &correlator{
 		host: host, machine: host.Machine(), plan: plan, where: b.Filter(&plan.Where, program.OperationCorrelate),
 		encoded: columnar.RowKeys{Fold: true}, waiting: correlate.NewSet(plan.MaxTime, schemas.Left, schemas.Right),
@@ -82,11 +99,6 @@ func (c *correlator) PassTo(to operator.Transform, _ statename.Carry) bool {
 type restoredWaiting struct {
 	*correlate.Restoring
 	cited *branch.Cited
-}
-
-// Restore begins to collect the saved rows of a correlator whose sides have these schemas.
-func Restore(leftRows, rightRows *revision.Schema) operator.RestoredTransform {
-	return &restoredWaiting{Restoring: correlate.NewRestoring(leftRows, rightRows)}
 }
 
 func (r *restoredWaiting) Finish(cited *branch.Cited) operator.StoppedState {

@@ -120,7 +120,7 @@ func (c *correlator) arrive(r *operator.Rows, key *branch.Key, selected []int32)
 	}
 	if unmatched != nil {
 		arrivals := correlate.Arrivals{Columns: *sideOf(&r.Frame.Columns, c.side), Low: r.Low, High: r.High, Hashes: c.arriving, Now: r.Frame.Now, Turns: r.Origins.Turns}
-		c.waiting.Wait(sides[c.side], arrivals, unmatched, c.host.Taking())
+		c.waiting.Wait(sides[c.side], arrivals, unmatched, c.host.WriteAhead().Taking())
 	}
 }
 
@@ -221,7 +221,7 @@ func (c *correlator) Deadline() (int64, bool) {
 // resume lets every row wait from now on, once the sources have started.
 func (c *correlator) resume(now int64) {
 	c.looked = now
-	if !c.host.SourcesStarted() {
+	if !c.host.Upstream(operator.Left).Started() {
 		return
 	}
 	c.resuming = false

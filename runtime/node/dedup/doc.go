@@ -1,4 +1,4 @@
-// Package dedup tells repetitions from new rows: Keys by the values of a row, Positions by its place in its source.
+// Package dedup tells a repeated row from a new row by its values.
 //
-// It owns both structures and their form on disk. It runs no program, publishes nothing and knows no task.
+// It owns the keys, their index and their form on disk. It runs no program, publishes nothing and knows no task.
 package dedup

@@ -4,6 +4,8 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 
+	"nervix/runtime/columnar"
+	"nervix/runtime/partition"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -21,4 +23,21 @@ func Digests(saved nodestate.Table) func(row int) []byte {
 		}
 		return nil
 	}
+}
+
+// OwnKeys returns the saved keys of a deduplicator that lie in a partition.
+func OwnKeys(saved nodestate.Table, part partition.Part) nodestate.Table {
+	if part == partition.Whole || saved.Rows() == 0 {
+		return saved
+	}
+	digestOf, own := Digests(saved), make([]int32, 0, saved.Rows())
+	for row := range saved.Rows() {
+		if digest := digestOf(row); digest != nil && part.Has(digest) {
+			own = append(own, int32(row))
+		}
+	}
+	if len(own) < saved.Rows() {
+		saved.Columns = columnar.TakeAll(saved.Columns, own)
+	}
+	return saved
 }

@@ -19,7 +19,7 @@ import (
 	"nervix/runtime/columnar/arrowipc"
 	"nervix/runtime/connector"
 	"nervix/runtime/handle"
-	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 )
 
 // offers are the batches that an emitter has given to a connector.BatchSink, with their shares. Those of other emitters are empty.
@@ -188,7 +188,7 @@ func (e *emitter) offer(ctx context.Context, b *batch.Batch) {
 
 // refuse gives all rows of a batch to the error policy.
 func (e *emitter) refuse(ctx context.Context, b *batch.Batch, operation string, cause error) {
-	failed := make([]node.FailedRow, b.Rows)
+	failed := make([]operator.FailedRow, b.Rows)
 	for row := range failed {
 		failed[row] = e.fail(b, int32(row), operation, cause)
 	}

@@ -48,7 +48,7 @@ func New(ctx context.Context, env *operator.Environment, planned *revision.Node,
 		link:   operator.NewConnection(env, host.Identity()),
 		idSeed: idSeed(env.Revision.Domain, host.Identity().Name),
 	}
-	builder.Need(node.NeedsOf(plan))
+	builder.Need(operator.EmitterNeeds(plan))
 	builder.Dependencies(plan.States)
 	relays := builder.Inputs(plan.Inputs, plan.Detached, env.Wall)
 	schemas := program.Schemas{Input: input, State: builder.State}
@@ -78,7 +78,7 @@ func New(ctx context.Context, env *operator.Environment, planned *revision.Node,
 	}
 	_, connects := sink.current().(connector.ConnectingSink)
 	work.sink, work.connects = sink, connects || fault != nil
-	work.stage.policy, work.stage.used = node.CommitOf(plan.Sink)
+	work.stage.policy, work.stage.used = operator.CommitOf(plan.Sink)
 	work.stage.used = work.stage.used && !env.Replayed // a replay shows the records one by one
 	work.buffer.Lingering.Wake, work.stage.lingering.Wake = host.Urge, host.Urge
 	work.offers.bind(sink.current(), plan.Sink, output)

@@ -93,6 +93,7 @@ func (e *emitter) Consume(ctx context.Context, input int, b *batch.Batch, state 
 func (e *emitter) Buffer() *flush.Buffer            { return e.buffer }
 func (e *emitter) Connection() *operator.Connection { return e.link }
 func (e *emitter) Pace() operator.Pace              { return operator.ByBatch }
+func (*emitter) Shortcuts() operator.Shortcuts      { return operator.Shortcuts{} }
 
 // add puts the records of a batch into the buffer.
 func (e *emitter) add(ctx context.Context, input int, b *batch.Batch, state []arrow.Array) {
@@ -211,7 +212,7 @@ func (e *emitter) encode(b *batch.Batch) (text []byte, ends []int32, broken []co
 // send brings the encoded records of a batch to an end.
 func (e *emitter) send(ctx, sending context.Context, b *batch.Batch, text []byte, ends []int32, broken []codec.RowError) {
 	e.messages, e.headers, e.open = e.messages[:0], e.headers[:0], e.open[:0]
-	var failed []node.FailedRow
+	var failed []operator.FailedRow
 	start, attributes := int32(0), e.attributes(b)
 	for row := range b.Rows {
 		record := connector.Message{Payload: text[start:ends[row]:ends[row]], Headers: e.written(b, row)}
@@ -229,14 +230,14 @@ func (e *emitter) send(ctx, sending context.Context, b *batch.Batch, text []byte
 		e.messages = append(e.messages, record)
 		e.open = append(e.open, int32(row))
 	}
-	if node.WritesOnce(e.plan.Sink) {
+	if operator.WritesOnce(e.plan.Sink) {
 		e.locate(b)
 	}
 	e.settle(ctx, sending, b, len(text), failed)
 }
 
 // settle delivers the messages of a batch, whose payloads take some bytes. Rows that have failed or fail now go to the policy.
-func (e *emitter) settle(ctx, sending context.Context, b *batch.Batch, bytes int, failed []node.FailedRow) {
+func (e *emitter) settle(ctx, sending context.Context, b *batch.Batch, bytes int, failed []operator.FailedRow) {
 	e.outcomes = slices.Grow(e.outcomes[:0], len(e.messages))[:len(e.messages)]
 	e.publishing = columnar.Bytes(b.Columns) + int64(bytes)
 	e.host.Account()
@@ -249,8 +250,8 @@ func (e *emitter) settle(ctx, sending context.Context, b *batch.Batch, bytes int
 
 // deliver publishes the open rows, retrying those that were not confirmed, and returns the rows
 // that no retry can cure. When sending ends before ctx, the unconfirmed rows are set aside.
-func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []node.FailedRow {
-	var failed []node.FailedRow
+func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []operator.FailedRow {
+	var failed []operator.FailedRow
 	backoff := e.plan.Delivery.Retry.Backoff
 	open, messages := e.open, e.messages
 	for len(open) > 0 {
@@ -366,8 +367,8 @@ func (e *emitter) ready() {
 	}
 }
 
-func (e *emitter) fail(b *batch.Batch, row int32, operation string, err error) node.FailedRow {
-	return node.FailedRow{Row: row, Code: "external", Operation: operation, Index: -1, Cause: err, Share: b.Acks.Remove(int(row))}
+func (e *emitter) fail(b *batch.Batch, row int32, operation string, err error) operator.FailedRow {
+	return operator.FailedRow{Row: row, Code: "external", Operation: operation, Index: -1, Cause: err, Share: b.Acks.Remove(int(row))}
 }
 
 // written returns the header writes of a row in order.
@@ -453,11 +454,11 @@ func (e *emitter) inputRows(b *batch.Batch) *operator.Rows {
 }
 
 // partial returns the finished output of the failed rows.
-func (e *emitter) partial(b *batch.Batch, failed []node.FailedRow) []arrow.Array {
+func (e *emitter) partial(b *batch.Batch, failed []operator.FailedRow) []arrow.Array {
 	if !e.failed.Sends() {
 		return nil
 	}
-	return columnar.TakeAll(b.Columns[:e.width], node.RowsOf(failed))
+	return columnar.TakeAll(b.Columns[:e.width], operator.RowsOf(failed))
 }
 
 // Deadline is given in wall time, which is the clock of the task.

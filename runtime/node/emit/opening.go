@@ -7,8 +7,8 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec/confluent"
 	"nervix/runtime/connector"
-	"nervix/runtime/node/dedup"
 	"nervix/runtime/node/operator"
+	"nervix/runtime/node/position"
 )
 
 // catalogOf instantiates the second client of a sink.
@@ -57,7 +57,7 @@ func (e *emitter) makeSink(ctx context.Context, env *operator.Environment, plan 
 		return env.Connectors.Sink(ctx, use.Name, config)
 	}
 	if kafka.Positions != "" {
-		config.Written = &dedup.Positions{}
+		config.Written = &position.Set{}
 		if env.Ownership != nil {
 			config.Ownership = env.Ownership(config.Domain, e.host.Identity())
 		}

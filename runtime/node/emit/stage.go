@@ -174,7 +174,7 @@ func (e *emitter) leaveDisowned(ctx context.Context, parts []connector.Part) boo
 
 // committed acknowledges the stored rows, and then gives the others to the error policy, which may have to wait.
 func (e *emitter) committed(ctx context.Context, batches []*batch.Batch, parts []connector.Part) {
-	failed := make([][]node.FailedRow, len(batches))
+	failed := make([][]operator.FailedRow, len(batches))
 	for i, b := range batches {
 		part, times := &parts[i], b.High
 		if len(part.Left) > 0 {
@@ -194,7 +194,7 @@ func (e *emitter) committed(ctx context.Context, batches []*batch.Batch, parts [
 }
 
 // sortOut takes the shares of the rows that were left out from a batch. It also returns the times of the others.
-func (e *emitter) sortOut(b *batch.Batch, part *connector.Part) (times []int64, failed []node.FailedRow) {
+func (e *emitter) sortOut(b *batch.Batch, part *connector.Part) (times []int64, failed []operator.FailedRow) {
 	for row := range int32(b.Rows) {
 		switch why := part.Left[row]; {
 		case why == nil:

@@ -16,6 +16,7 @@ import (
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
 	"nervix/runtime/node"
+	"nervix/runtime/node/kinds"
 	"nervix/runtime/node/nodetest"
 	"nervix/runtime/relay"
 	"nervix/runtime/watermark"
@@ -77,9 +78,10 @@ func newPages(t *testing.T, changes ...func(*revision.ExecutionRevision)) *pages
 	p := &pages{Ingestor: made, t: t, out: relay.NewInbox(func() int { return 1000 }, make(chan struct{}, 1))}
 	env.Relays[0].Attach(&relay.Consumer{Inbox: p.out, Attached: true})
 	minute := revision.WindowBound{Duration: int64(time.Minute)}
-	window, err := node.NewProcessor(env, &revision.Node{}, &revision.Processor{
+	windows := &revision.Processor{
 		Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.WindowProcessor{Width: minute, Step: minute, Alignment: &revision.Alignment{}},
-	})
+	}
+	window, err := node.NewProcessor(env, &revision.Node{}, windows, kinds.Of(windows))
 	require.NoError(t, err)
 	node.Link([]*node.Task{made.Task, window})
 	made.Progress().CheckBacklog()

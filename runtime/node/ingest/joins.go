@@ -12,7 +12,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
-	"nervix/runtime/node"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/partition"
 	"nervix/runtime/watermark"
 )
@@ -55,7 +55,7 @@ func (n *ingestor) Heed(probe *message.SideProbe) {
 	defer j.mu.Unlock()
 	// Only once: the times of an attempt that has failed must not come back.
 	for _, known := range probe.Resume {
-		if !j.resumed[from] && known.Ingestor == node.SourceNumber(name) && n.progress.Dated() {
+		if !j.resumed[from] && known.Ingestor == operator.SourceNumber(name) && n.progress.Dated() {
 			n.progress.Resume(known.Latest)
 		}
 	}

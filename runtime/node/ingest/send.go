@@ -167,10 +167,10 @@ func (o *refusalRoute) recordColumns(refused []refusedRecord) []arrow.Array {
 
 // errorColumns returns the columns of shape.ErrorRecord.
 func (o *refusalRoute) errorColumns(refused []refusedRecord) []arrow.Array {
-	failed := make([]node.FailedRow, len(refused))
+	failed := make([]operator.FailedRow, len(refused))
 	for i := range refused {
 		fault := codec.Describe(refused[i].reason)
-		failed[i] = node.FailedRow{Code: report.CodeOf(fault.Cause), Operation: refused[i].operation, Index: -1, Cause: fault.Cause}
+		failed[i] = operator.FailedRow{Code: report.CodeOf(fault.Cause), Operation: refused[i].operation, Index: -1, Cause: fault.Cause}
 		if fault.Field != "" {
 			failed[i].Fields = []string{fault.Field}
 		}

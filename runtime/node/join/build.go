@@ -1,25 +1,64 @@
 package join
 
 import (
+	"cmp"
+
 	"nervix/generated/revision"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/node/table"
 	"nervix/runtime/program"
 )
 
-// A kind that lacks a method of its role would silently have no timers or no state.
 var _ interface {
 	operator.Sided
 	operator.Timed
 	operator.Stateful
 	operator.Joining
+	operator.Concluding
+	operator.Following
 } = (*join)(nil)
 
-// New builds a join whose first inputs are those of the left side. The schemas are what its conditions can read, and routed what
-// its routes can.
-func New(host operator.Host, b operator.Builder, plan *revision.Join, leftInputs int, schemas, routed program.Schemas) operator.Transform {
+// Kind is the operator.Kind of a join.
+type Kind struct {
+	Plan *revision.Join
+	// Sides is nil, unless a test gives the times of the sides in place of the barriers.
+	Sides Sides
+}
+
+// Needs implements operator.Kind.
+func (k Kind) Needs() operator.Needs {
+	if k.Plan.Match == revision.JoinMatchLatest && k.Plan.TTL == 0 {
+		return operator.NeedsPositions | operator.NeedsProgress
+	}
+	return operator.NeedsPositions | operator.NeedsProgress | operator.NeedsWatermark
+}
+
+// SideRelays implements operator.Kind.
+func (k Kind) SideRelays() []uint32 { return operator.Relays(k.Plan.MissingRelay) }
+
+// Redates implements operator.Kind.
+func (Kind) Redates() bool { return false }
+
+// Restore implements operator.Kind.
+func (k Kind) Restore(from operator.Planned) operator.RestoredTransform {
+	return restore(k.Plan, from.Input, &from.Revision.Schemas[k.Plan.RightSchema])
+}
+
+// Build implements operator.Kind.
+func (k Kind) Build(host operator.Host, b operator.Builder) operator.Transform {
+	plan := k.Plan
+	schemas, leftInputs := b.JoinedInputs(int(plan.Right), host.Env().Schema(plan.RightSchema))
+	b.FailsUnpaired()
+	if plan.Match != revision.JoinMatchWithin {
+		b.ReadsPositions()
+	}
+	routed := schemas
+	if plan.KeepsMissing {
+		routed.Right = operator.Nullable(schemas.Right)
+	}
 	j := &join{
 		host: host, plan: plan, leftInputs: leftInputs, layouts: layoutsOf(plan, schemas.Input, schemas.Right), earliest: none, started: none, committing: end,
+		sides: cmp.Or[Sides](k.Sides, newBarriers(host, plan, b.Node().Identity.Name)),
 	}
 	if j.state = newState(plan.Match, j.layouts); host.Env().Revision.Origin != nil {
 		j.origin = int64(host.Env().Revision.Origin.Version)

@@ -24,8 +24,9 @@ type join struct {
 	operator.NoHooks
 	*state
 	programs
-	host operator.Host
-	plan *revision.Join
+	host  operator.Host
+	sides Sides
+	plan  *revision.Join
 	// leftInputs counts the inputs of the task that belong to the left side, and side is that of the batch in process.
 	leftInputs, side int
 	layouts          [2]*table.Layout
@@ -45,7 +46,7 @@ type join struct {
 	// committing the time of the next look at their logs.
 	started, deletionsSince, committing int64
 
-	waitingFor operator.WaitingFor
+	waitingFor WaitingFor
 	slowest    [2]string
 	gauges     gauges
 }
@@ -73,7 +74,7 @@ func (j *join) Place(input int, frame *program.Frame) {
 }
 
 func (j *join) Process(ctx context.Context, r *operator.Rows) {
-	j.taken = j.taken || j.host.Taking()
+	j.taken = j.taken || j.host.WriteAhead().Taking()
 	j.admit(ctx, r)
 	j.work(ctx, r.Frame.Now)
 }
@@ -148,7 +149,7 @@ func columnsOf(frame *program.Frame, side int) *[]arrow.Array {
 func (j *join) store(ctx context.Context, r *operator.Rows, key []arrow.Array, deleted []bool) {
 	rows, tabled := j.rows[j.side], j.side == right && j.table != nil
 	if tabled && j.plan.Match == revision.JoinMatchLatest {
-		j.table.Dated = j.host.Sides().Dated(right)
+		j.table.Dated = j.sides.Dated(right)
 	}
 	horizon := j.horizon
 	if tabled && j.released != none {
@@ -231,7 +232,8 @@ func (j *join) work(ctx context.Context, now int64) {
 	j.results.begin(now)
 	j.unfinished = !j.pair(ctx) || !j.release(ctx)
 	if j.unfinished {
-		j.unpublished = j.host.Unpublished()
+		published := j.host.WriteAhead().Results().Fence()
+		j.unpublished = func() bool { return !published() }
 	} else {
 		j.unpublished = nil
 		j.forget(now)

@@ -59,7 +59,7 @@ func (g *gauges) add(families *metric.Families, s operator.JoinStanding) {
 	g.added = s
 }
 
-// ampleBuffer is the size of operator.WaitingFor.Ample.
+// ampleBuffer is the size of WaitingFor.Ample.
 const ampleBuffer = 8 << 20
 
 // bufferLimit is an eighth of the memory, divided among the partitions of a step on this node; 0 for none.

@@ -21,7 +21,7 @@ type state struct {
 	rows   [2]*table.Rows
 	table  *table.Table // of the right rows; nil for WITHIN
 	progress
-	// sources has the latest time of each; see operator.Sides.
+	// sources has the latest time of each; see Sides.
 	sources map[int64]int64
 
 	saved        progress
@@ -108,7 +108,7 @@ func (s *state) PassTo(to operator.Transform, _ statename.Carry) bool {
 			j.enqueue(side, id, row)
 		}
 	}
-	j.host.Sides().Resume(maps.Clone(s.sources))
+	j.sides.Resume(maps.Clone(s.sources))
 	return true
 }
 
@@ -160,8 +160,8 @@ type restoring struct {
 	state *state
 }
 
-// Restore begins to collect the saved state of a join whose sides have these schemas.
-func Restore(plan *revision.Join, leftRows, rightRows *revision.Schema) operator.RestoredTransform {
+// restore begins to collect the saved state of a join whose sides have these schemas.
+func restore(plan *revision.Join, leftRows, rightRows *revision.Schema) operator.RestoredTransform {
 	s := newState(plan.Match, layoutsOf(plan, leftRows, rightRows))
 	r := &restoring{table.NewRestoring(s.rows[:]...), s}
 	_, shapes := r.Shape()

@@ -26,7 +26,7 @@ func (j *join) Deadline() (int64, bool) {
 	if j.unfinished {
 		return math.MinInt64, !j.braked()
 	}
-	due, pending := j.host.Sides().Deadline(&j.waitingFor)
+	due, pending := j.sides.Deadline(&j.waitingFor)
 	if own := j.nextForgetting(); own != end && (!pending || own < due) {
 		return own, true
 	}
@@ -34,8 +34,7 @@ func (j *join) Deadline() (int64, bool) {
 }
 
 func (j *join) Tick(ctx context.Context, now int64) bool {
-	sides := j.host.Sides()
-	read := sides.Read(now, &j.waitingFor)
+	read := j.sides.Read(now, &j.waitingFor)
 	for side := range read {
 		j.times[side], j.slowest[side] = max(j.times[side], read[side].Time), read[side].Slowest
 	}
@@ -50,7 +49,7 @@ func (j *join) Tick(ctx context.Context, now int64) bool {
 }
 
 func (j *join) followSources() {
-	if latest := j.host.Sides().Latest(); len(latest) > 0 && !maps.Equal(latest, j.sources) {
+	if latest := j.sides.Latest(); len(latest) > 0 && !maps.Equal(latest, j.sources) {
 		j.sources, j.sourcesSaved = maps.Clone(latest), false
 	}
 }

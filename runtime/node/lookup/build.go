@@ -4,35 +4,14 @@ import (
 	"context"
 
 	"nervix/generated/revision"
-	"nervix/runtime/batch"
-	"nervix/runtime/codec"
+	"nervix/runtime/codec/format"
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
 	"nervix/runtime/node/flush"
 	"nervix/runtime/node/operator"
 	"nervix/runtime/program"
-	"nervix/runtime/report"
-	"nervix/runtime/stopwatch"
 )
 
-// Host is what a lookup needs of its task, because it waits on the goroutine of that task.
-type Host interface {
-	operator.Host
-	Watch() *stopwatch.Watch
-	// Queued returns the number of batches in the inboxes.
-	Queued() int
-	// Draining reports whether a drain waits for the task. It is safe for concurrent use.
-	Draining() bool
-	// BeforeWait publishes what the routes hold, and shows drains and metrics what is left.
-	BeforeWait(ctx context.Context)
-	GiveUpAll(batches []*batch.Batch, err error)
-	// Abandon fails rows although the task goes on, and tells of those that no source delivers again.
-	Abandon(ctx context.Context, b *batch.Batch)
-	General(kind report.Kind, err error, rows int)
-	CountGeneral()
-}
-
-// A kind that lacks a method of its role would silently have no timers, or let barriers pass.
 var _ interface {
 	operator.Timed
 	operator.Buffering
@@ -40,12 +19,36 @@ var _ interface {
 	operator.Joining
 } = (*Lookup)(nil)
 
-// New builds a lookup whose answers a decoder reads. The schemas are what its key can read, and routed what its routes can.
-func New(host Host, b operator.Builder, plan *revision.Lookup, decoder codec.Decoder, notices *connector.Notices, schemas, routed program.Schemas) *Lookup {
-	env, step := host.Env(), host.Identity()
+// Kind is the operator.Kind of a lookup.
+type Kind struct{ Plan *revision.Lookup }
+
+// Needs implements operator.Kind.
+func (Kind) Needs() operator.Needs { return 0 }
+
+// SideRelays implements operator.Kind.
+func (k Kind) SideRelays() []uint32 { return operator.Relays(k.Plan.MissingRelay) }
+
+// Redates implements operator.Kind.
+func (Kind) Redates() bool { return false }
+
+// Restore implements operator.Kind.
+func (Kind) Restore(operator.Planned) operator.RestoredTransform { return nil }
+
+// Build implements operator.Kind.
+func (k Kind) Build(host operator.Host, b operator.Builder) operator.Transform {
+	plan, env, step, notices := k.Plan, host.Env(), host.Identity(), b.Notices()
+	schemas, external := b.Input(), &env.Revision.Codecs[plan.Codec]
+	routed := schemas
+	routed.Right = env.Schema(external.Schema)
+	decoder, err := format.Decoder(external, routed.Right, env.Files())
+	b.Fault(err)
+	b.FailsUnpaired()
+	if plan.KeepsMissing {
+		routed.Right = operator.Nullable(routed.Right)
+	}
 	declared := revision.VisitLookupTarget[*uint32](plan.Target, clientOf{})
 	l := &Lookup{
-		host: host, plan: plan, codec: &env.Revision.Codecs[plan.Codec], decoder: decoder, inputs: len(schemas.Input.Fields),
+		host: host, plan: plan, codec: external, decoder: decoder, inputs: len(schemas.Input.Fields),
 		buffer: flush.New(revision.Flush{}), client: &env.Revision.Clients[*declared],
 	}
 	l.right = env.Schema(l.codec.Schema)

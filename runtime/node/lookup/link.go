@@ -34,7 +34,7 @@ var retry = revision.Retry{Backoff: connector.DefaultRetry.Backoff, Max: int64(5
 
 // link asks the system until it answers, and shows why it does not.
 type link struct {
-	host    Host
+	host    operator.Host
 	client  string
 	opener  operator.Opener[connector.Asker]
 	asker   connector.Asker // nil until it is opened
@@ -80,7 +80,7 @@ func (k *link) ask(ctx context.Context, keys []arrow.Array, rows []int32, answer
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	if k.failing() && k.host.Draining() && time.Since(k.gaveUp) < patience {
+	if k.failing() && k.host.In(operator.Emptying) && time.Since(k.gaveUp) < patience {
 		return context.Canceled // the batches that were queued behind must not each wait anew
 	}
 	k.open = append(k.open[:0], rows...)
@@ -90,7 +90,8 @@ func (k *link) ask(ctx context.Context, keys []arrow.Array, rows []int32, answer
 			return nil
 		}
 	}
-	k.host.BeforeWait(ctx)
+	k.host.FlushRoutes(ctx)
+	k.host.Measure()
 	ctx, drains, end := k.untilDrained(ctx, patience)
 	defer end()
 	for {
@@ -180,7 +181,7 @@ func (k *link) untilDrained(ctx context.Context, wait time.Duration) (_ context.
 	watching.Go(func() {
 		defer cancel()
 		for waited := time.Duration(0); clock.Sleep(ctx, lookPause); {
-			if !k.host.Draining() {
+			if !k.host.In(operator.Emptying) {
 				waited = 0
 				continue
 			}

@@ -28,7 +28,7 @@ const gatheredBatches, gatheredBytes = 256, 1 << 20
 // Lookup is the transform of a join that asks another system.
 type Lookup struct {
 	operator.NoHooks
-	host   Host
+	host   operator.Host
 	plan   *revision.Lookup
 	client *revision.Client
 	codec  *revision.Codec

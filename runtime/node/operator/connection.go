@@ -28,7 +28,7 @@ func NewConnection(env *Environment, identity revision.Identity) *Connection {
 	return &Connection{ready: env.Metrics.ConnectionReady.With(labels), failures: env.Metrics.ConnectionFailuresTotal.With(labels)}
 }
 
-// Report shows a readiness report; a nil connection has no external system.
+// Report shows whether the link works, which a nil error says. It does nothing for a nil Connection.
 func (c *Connection) Report(err error) {
 	if c == nil {
 		return
@@ -54,7 +54,7 @@ func (c *Connection) show() {
 	}
 }
 
-// ShareGauge tells the connections of all partitions of a step of each other.
+// ShareGauge makes the connections of all partitions of a step show their readiness together.
 func ShareGauge(siblings []*Connection) {
 	connections.Lock()
 	defer connections.Unlock()

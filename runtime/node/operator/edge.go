@@ -12,7 +12,7 @@ import (
 	"nervix/runtime/summary"
 )
 
-// Edge measures the records that a node receives from, or sends to, one relay. Its metric handles
+// Edge measures the records that a step receives from, or sends to, one relay. Its metric handles
 // are looked up once.
 type Edge struct {
 	messages prometheus.Counter
@@ -52,7 +52,7 @@ func NewEdge(env *Environment, identity revision.Identity, relay string, sent bo
 	return e
 }
 
-// Count measures a batch that is published, or was.
+// Count measures a batch that the step sends or has received.
 func (e *Edge) Count(b *batch.Batch) {
 	if b.Size == 0 {
 		b.Size = columnar.Bytes(b.Columns)
@@ -60,7 +60,7 @@ func (e *Edge) Count(b *batch.Batch) {
 	e.Pass(b.High, int(b.Size))
 }
 
-// Pass measures records by their times.
+// Pass measures records that are in no batch. It gets the time of each record, and the bytes of all.
 func (e *Edge) Pass(times []int64, bytes int) {
 	if len(times) == 0 || e.unread {
 		return

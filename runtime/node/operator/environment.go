@@ -19,26 +19,26 @@ import (
 	"nervix/runtime/summary"
 )
 
-// Environment is what a domain lends to its nodes. It is read-only once nodes run.
+// Environment is what a domain lends to its steps. It does not change while the steps run.
 type Environment struct {
-	// Host is the name of the cluster node that executes.
+	// Host is the name of the cluster node that runs the steps.
 	Host     string
 	Revision *revision.ExecutionRevision
 	Clock    clock.Clock
-	// Wall is the clock of what runs on wall time in a paced domain too.
+	// Wall is the clock for work that follows wall time even in a paced domain.
 	Wall clock.Wall
 	// Alarm makes short waits exact; it may be nil.
 	Alarm    *clock.Alarm
 	Reporter report.Reporter
 	Tracker  *ack.Tracker
 	Metrics  *metric.Families
-	// Shared has the ingestors that other nodes may run too.
+	// Shared has the ingestors that other cluster nodes may run too.
 	Shared map[revision.Identity]bool
-	// Saves tells that a checkpointer keeps the part that node.Task.Saved returns.
+	// Saves tells that a checkpointer writes the state of the steps to disk.
 	Saves bool
-	// Replayed tells that work takes no time on the clocks; see node.Task.Begin.
+	// Replayed tells that the graph runs in a replay, where work takes no time on the clocks.
 	Replayed bool
-	// Budget counts what the nodes hold, and pauses ingestors; nil does neither.
+	// Budget counts the memory that the steps hold, and pauses ingestors. It may be nil.
 	Budget *budget.Budget
 	// Relays, Branches and HashMaps are indexed as in the revision.
 	Relays     []*relay.Relay
@@ -51,22 +51,22 @@ type Environment struct {
 	Content content.Library
 	Secrets content.Secrets
 	Guests  *guest.Engine
-	// Flow gives what sums up the records that a node sends to a relay or receives from it; the relay is
-	// metric.None for the edge of an external system. Nil sums them up for the edge alone.
+	// Flow returns the summary of the records that a step sends to a relay or receives from it. The relay is
+	// metric.None for the edge of an external system. If Flow is nil, each edge has a summary of its own.
 	Flow func(node revision.Identity, relay string, sent bool) *summary.Flow
 	// Evicted receives the concrete branches that ended to make room. It must not block.
 	Evicted func([]branch.Eviction)
 	// Offsets keep the positions of the ingestors whose domain owns them.
 	Offsets map[revision.Identity]connector.OffsetStore
-	// Backlogs are those of the ingestors whose systems deliver nothing twice.
+	// Backlogs keep the received records of the ingestors whose systems deliver nothing twice.
 	Backlogs map[revision.Identity]*connector.Backlog
 	// Sessions remembers what sources have left at their systems; it may be nil.
 	Sessions *connector.Sessions
-	// Ownership returns the claim of this node to an ingestor or emitter; it and its result may be nil.
+	// Ownership returns the claim of this node to an ingestor or emitter. The function and its result may be nil.
 	Ownership func(domain string, step revision.Identity) connector.Ownership
-	// Rewind returns what a restore asks of the consumer group of an ingestor; it and its result may be nil.
+	// Rewind returns what a restore asks of the consumer group of an ingestor. The function and its result may be nil.
 	Rewind func(domain, ingestor string) connector.Rewind
-	// Stale returns what keeps records out of the ingestors, beside their own holds; it and its result may be nil.
+	// Stale returns what keeps records out of the ingestors, beside their own holds. The function and its result may be nil.
 	Stale func(domain string) *connector.Held
 }
 
@@ -77,7 +77,7 @@ func (e *Environment) flow(node revision.Identity, relay string, sent bool) *sum
 	return e.Flow(node, relay, sent)
 }
 
-// Files are the resources of the domain.
+// Files returns the resources of the domain.
 func (e *Environment) Files() content.Files {
 	return content.Files{Library: e.Content, Secrets: e.Secrets, Domain: e.Revision.Domain}
 }
@@ -106,10 +106,10 @@ func (e *Environment) Registry(contract revision.BranchContract) *branch.Registr
 	return e.Branches[contract.Branch]
 }
 
-// Schema returns a shape of the revision.
+// Schema returns the schema with an index in the revision.
 func (e *Environment) Schema(index uint32) *revision.Schema { return &e.Revision.Schemas[index] }
 
-// BranchSchema returns the key shape of a contract; nil when unbranched.
+// BranchSchema returns the schema of the branch key of a contract; nil when unbranched.
 func (e *Environment) BranchSchema(contract revision.BranchContract) *revision.Schema {
 	if !contract.Branched {
 		return nil
@@ -117,14 +117,19 @@ func (e *Environment) BranchSchema(contract revision.BranchContract) *revision.S
 	return e.Schema(e.Revision.Branches[contract.Branch].Schema)
 }
 
-// Holding accounts what the client library of a node holds.
+// Evicts reports whether a new branch of the graph can end another branch.
+func (e *Environment) Evicts() bool {
+	return slices.ContainsFunc(e.Revision.Branches, func(b revision.Branch) bool { return b.MaxInstances > 0 })
+}
+
+// Holding returns the function by which a connector adds the memory of its client library to the account of its step.
 func (e *Environment) Holding(identity revision.Identity) connector.Holding {
 	return func(read func() int64) (stop func()) {
 		return e.Budget.Watch(metric.HoldingClients, e.Revision.Domain, OwnerOf(identity), read)
 	}
 }
 
-// Partitions returns how many of a declared step run on this node, and at least one.
+// Partitions returns how many partitions of a declared step run on this cluster node. The result is at least 1.
 func (e *Environment) Partitions(step revision.Identity) int64 {
 	parts := int64(0)
 	for i := range e.Revision.Nodes {
@@ -135,10 +140,10 @@ func (e *Environment) Partitions(step revision.Identity) int64 {
 	return max(parts, 1)
 }
 
-// OwnerOf names a node in the accounts.
+// OwnerOf returns the name of a step in the accounts of memory.
 func OwnerOf(identity revision.Identity) string { return identity.Kind.String() + " " + identity.Name }
 
-// Instantiate returns a client of the revision as it is used on this node; nil for none.
+// Instantiate returns a client of the revision with the secrets and files of this cluster node. It returns nil for a nil index.
 func (e *Environment) Instantiate(client *uint32) (*revision.Client, error) {
 	if client == nil {
 		return nil, nil

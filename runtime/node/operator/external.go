@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"nervix/generated/message"
+	"nervix/generated/revision"
 	"nervix/runtime/batch"
 	"nervix/runtime/watermark"
 )
@@ -22,9 +23,9 @@ type Origin interface {
 	External
 	// Progress returns how far its source has come. It is safe for concurrent use.
 	Progress() *watermark.Source
-	// Mark tells a barrier of ALIGNED windows the watermark of the source.
+	// Mark adds the watermark of the source to a barrier of ALIGNED windows.
 	Mark(b *message.Barrier)
-	// Heed does what a join asks of the source, and tells it how far that has come.
+	// Heed pauses or resumes the source as the barrier of a join asks, and adds the progress of the source to that barrier.
 	Heed(side *message.SideProbe)
 	// Expect tells the longest time for which its rows may wait for a clock downstream. It is safe for concurrent use.
 	Expect(wait time.Duration)
@@ -32,15 +33,15 @@ type Origin interface {
 	Capacity() int
 }
 
-// Sink is a step at which rows leave the domain. While its system takes none, it may set them aside as they came from its inputs.
+// Sink is a step at which rows leave the domain. While its system takes no rows, the step may set rows aside as they came from its inputs.
 type Sink interface {
 	Buffering
 	External
-	// SetAside puts rows behind those that are aside. The task has not started.
+	// SetAside adds rows behind the rows that are already aside. The call comes before the task starts.
 	SetAside(input int, b *batch.Batch)
-	// TakeAside passes the rows that are aside to a function, in order. The task is halted.
+	// TakeAside passes the rows that are aside to a function, in order. The call comes after the task was halted.
 	TakeAside(use func(input int, b *batch.Batch))
-	// Awaiting reports whether the system has rows that it has yet to settle.
+	// Awaiting reports whether the external system has got rows that it has not yet settled.
 	Awaiting() bool
 }
 
@@ -50,4 +51,32 @@ type Readiness struct {
 	Err     error // the transient error; nil when ready
 	Backoff time.Duration
 	Since   time.Time
+}
+
+// WritesOnce reports whether a sink has EXACTLY ONCE.
+func WritesOnce(sink revision.Sink) bool {
+	kafka, is := sink.(*revision.KafkaSink)
+	return is && kafka.Positions != ""
+}
+
+// CommitOf returns the COMMIT EACH of a sink, and false for one without.
+func CommitOf(sink revision.Sink) (revision.Commit, bool) {
+	switch sink := sink.(type) {
+	case *revision.IcebergSink:
+		return sink.Commit, true
+	case *revision.ParquetSink:
+		return sink.Objects.Commit, true
+	case *revision.LinesSink:
+		return sink.Objects.Commit, true
+	default:
+		return revision.Commit{}, false
+	}
+}
+
+// EmitterNeeds returns what an emitter asks of the steps upstream.
+func EmitterNeeds(plan *revision.Emitter) Needs {
+	if plan.Identifies || WritesOnce(plan.Sink) {
+		return NeedsPositions
+	}
+	return 0
 }

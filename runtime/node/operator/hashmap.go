@@ -8,7 +8,7 @@ import (
 	"nervix/runtime/hashmap"
 )
 
-// HashMap is a hash map of a domain: the table, and what was looked up in it. Its methods may be called
+// HashMap is a hash map of a domain: its table, and the count of the keys that were looked up. Its methods may be called
 // from any goroutine.
 type HashMap struct {
 	Table *hashmap.Table

@@ -11,14 +11,14 @@ import (
 	"nervix/runtime/connector"
 )
 
-// A connector reads its secrets and files once, when it is opened. They may appear later, or be renewed in place. So
-// one that cannot be opened is tried again, and one that fails is opened anew once they have changed. No connector has
-// to tell a refused login from other failures for that.
+// A connector reads its secrets and files once, when it is opened. Secrets and files may appear later, or be renewed in place.
+// So a connector that cannot be opened is tried again, and a connector that fails is opened anew once its secrets or files have
+// changed. No connector therefore has to tell a refused login from other failures.
 
-// RenewalPause lies between two looks at the secrets of a connector that fails.
+// RenewalPause is the time between two looks at the secrets of a connector that fails.
 const RenewalPause = time.Second
 
-// Opener opens a connector with the secrets and files of the present.
+// Opener opens a connector with the present secrets and files.
 type Opener[T any] struct {
 	Client func() (*revision.Client, error)
 	With   func(context.Context, *revision.Client) (T, error)
@@ -45,13 +45,13 @@ func (o Opener[T]) Open(ctx context.Context) (opened T, version [sha256.Size]byt
 	return opened, version, err
 }
 
-// Renewed reports whether the client has another version now. A secret that is missing for a moment is none.
+// Renewed reports whether the client has another version now. A secret that is missing for a moment does not count as a change.
 func (o Opener[T]) Renewed(since [sha256.Size]byte) bool {
 	_, version, err := o.current()
 	return err == nil && version != since
 }
 
-// Curable reports whether the fault of an opening lies in a client and what it names. Such a node runs
+// Curable reports whether the fault of an opening lies in a client and what it names. Such a step runs
 // without its system, shows why and tries again, because a file may appear or be replaced. Everything
 // else fails the build.
 func Curable(err error) bool { return errors.Is(err, failure.ClassExternal) }

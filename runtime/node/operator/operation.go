@@ -11,32 +11,34 @@ import (
 )
 
 // Operation is the work of an ingestor, a processor or an emitter. It may also have the other roles of this package.
-// The methods of all these run on the goroutine of the task, or while that does not run, unless their comments say otherwise.
+// The methods of all roles run on the goroutine of the task, or while the task does not run, unless their comments say otherwise.
 type Operation interface {
 	Hooks
-	// Consume processes one batch from the numbered input; state are the columns of the
-	// materialized states that it is bound to.
+	// Consume processes one batch from the numbered input. The argument state has the columns of the
+	// materialized states that the batch is bound to.
 	Consume(ctx context.Context, input int, b *batch.Batch, state []arrow.Array)
 }
 
-// Hooks are what every kind of step may do. It embeds NoHooks and overrides what it needs.
+// Hooks are the calls that every kind of step gets. A step embeds NoHooks, and overrides the hooks that it needs.
 type Hooks interface {
 	// Start runs just before the task does.
 	Start()
-	// Stop settles what is still held; the step does not run any more.
+	// Stop comes after the task has ended. It fails the rows that the step still holds, apart from those in its state.
 	Stop(err error)
-	// Flush publishes what may be published early; retained state stays.
+	// Flush publishes the rows that may leave early, because a drain waits for them. Saved state stays as it is.
 	Flush(ctx context.Context)
-	// Hurry is Flush for the rows that a source has hurried.
+	// Hurry publishes the buffered rows without which a source cannot read on.
 	Hurry(ctx context.Context)
 	// Drop forgets the state of evicted branches and settles what it held.
 	Drop(keys []*branch.Key)
-	// Held returns the rows outside of the routes that a drain waits for.
+	// Held returns how many rows a drain must wait for in the step, apart from the rows in its routes.
 	Held() int
-	// Unpublished returns the bytes that wait for a sink.
+	// Unpublished returns the bytes of the rows that wait in the step, apart from its routes and its state.
 	Unpublished() int64
-	// Pace returns the fastest one at which the results are those of records that arrive one by one.
+	// Pace returns the fastest pace of a replay that gives the same results as records that arrive one by one.
 	Pace() Pace
+	// Shortcuts returns what other work a replay may save.
+	Shortcuts() Shortcuts
 }
 
 // NoHooks does nothing for each of the Hooks.
@@ -50,10 +52,11 @@ func (NoHooks) Drop([]*branch.Key)    {}
 func (NoHooks) Held() int             { return 0 }
 func (NoHooks) Unpublished() int64    { return 0 }
 func (NoHooks) Pace() Pace            { return ByInstant }
+func (NoHooks) Shortcuts() Shortcuts  { return Shortcuts{} }
 
 // Source is a step whose rows come from outside the graph of this node: an ingestor or an inlet.
 type Source interface {
-	// Poll processes one batch that waits outside the inboxes. It returns its rows, and whether there was any.
+	// Poll processes one batch that waits outside the inboxes. It returns the number of rows, and whether there was a batch.
 	Poll(ctx context.Context) (rows int, found bool)
 	// Activity returns whether work goes on that no flush reaches, the rows that wait for Poll, and the count of the
 	// moves outside the goroutine of the task. It looks in that order, and is safe for concurrent use.
@@ -64,27 +67,15 @@ type Source interface {
 type Timed interface {
 	// Deadline returns the next time, on the task's clock, at which Tick has work.
 	Deadline() (int64, bool)
-	// Tick does the work that is due at the time now. With more, it has left some that must be done before the next batch.
+	// Tick does the work that is due at the time now. It returns true if it has left work that must be done before the next batch.
 	Tick(ctx context.Context, now int64) (more bool)
 }
 
-// Pace tells how many records a replay may feed at once, so that the results are those of records that came one by one.
-type Pace uint8
-
-// The paces, from the fastest one.
-const (
-	// ByBatch feeds records of different times together.
-	ByBatch Pace = iota
-	// ByInstant feeds only records of the same time together, because a node reads the clock.
-	ByInstant
-	// ByRecord feeds each record alone, because it may change what the next one meets.
-	ByRecord
-)
-
 // Buffering is a step that keeps rows in a buffer of its own until their flush, as an emitter and an inferencer do.
+// Its deadlines are those of flushes, so they are also met while the task is Frozen.
 type Buffering interface {
 	// Buffer returns that buffer. A replay changes its policy.
 	Buffer() *flush.Buffer
-	// Fence returns what reports whether all rows have left that the step has now. A barrier waits for that.
+	// Fence returns a function that reports whether the rows which the step has now have all left. A barrier waits until they have.
 	Fence() func() bool
 }

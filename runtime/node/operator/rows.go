@@ -13,8 +13,8 @@ import (
 	"nervix/runtime/program"
 )
 
-// Rows is a batch on its way through a node: the frame that programs run over, and what the
-// frame does not know. All slices are aligned to the frame's rows; the shares of rows that left
+// Rows is a batch on its way through a step: the frame that programs run over, and the times, branches
+// and acknowledgements of its rows. All slices are aligned to the frame's rows; the shares of rows that left
 // the selection have been settled.
 type Rows struct {
 	Frame     program.Frame
@@ -23,15 +23,21 @@ type Rows struct {
 	Origins   batch.Origins
 	Keys      batch.Keys
 	Acks      ack.Set
-	// Positions are those of rows that the state has taken over, if it has asked for them. The next batch reuses the list.
+	// Positions tells where each row stood in its source, after Builder.ReadsPositions. The next batch reuses the list.
 	Positions []ack.Position
-	// Order holds the tuples of the selected rows of a reorderer, or those of a ranking.
+	// Order holds the values by which a sorted route or a ranking orders the selected rows.
 	Order []arrow.Array
-	// ScriptFailure is shared by the parts of a split batch. It holds why a function has failed one of them.
+	// ScriptFailure is shared by the parts of a split batch. It holds the error with which a function has failed one of the parts.
 	ScriptFailure *error
 }
 
-// Count is the number of rows in the selection.
+// Load gives empty rows the content of a batch, which is processed at the domain time now.
+func (r *Rows) Load(b *batch.Batch, now int64) {
+	r.Low, r.High, r.Marks, r.Origins, r.Keys, r.Acks = b.Low, b.High, b.Marks, b.Origins, b.Keys, b.Acks
+	r.Frame.Rows, r.Frame.Now, r.Frame.Input = b.Rows, now, b.Columns
+}
+
+// Count returns the number of rows in the selection.
 func (r *Rows) Count() int {
 	if r.Frame.Selection == nil {
 		return r.Frame.Rows
@@ -155,7 +161,7 @@ func KeyAt(keys batch.Keys, ordinal int) *branch.Key {
 	return keys.Table[ordinal]
 }
 
-// Spread returns columns of a source, which may have one row for all, for the selected rows of a frame.
+// Spread narrows columns to the selected rows of a frame. Columns in which one value stands for all rows stay as they are.
 func Spread(columns []arrow.Array, rows int, selected []int32) []arrow.Array {
 	if len(columns) == 0 || selected == nil || columns[0].Len() == 1 && rows != 1 {
 		return columns
@@ -163,7 +169,7 @@ func Spread(columns []arrow.Array, rows int, selected []int32) []arrow.Array {
 	return columnar.TakeAll(columns, selected)
 }
 
-// EveryRow returns the columns of a source with one row for each of the selected ones, count together.
+// EveryRow narrows columns to the count selected rows of a frame. A value that stands for all rows is repeated for each row.
 func EveryRow(columns []arrow.Array, rows int, selected []int32, count int) []arrow.Array {
 	if len(columns) > 0 && columns[0].Len() == 1 && rows != 1 {
 		return columnar.TakeAll(columns, make([]int32, count))
@@ -171,14 +177,14 @@ func EveryRow(columns []arrow.Array, rows int, selected []int32, count int) []ar
 	return columnar.TakeAll(columns, selected)
 }
 
-// TooMany reports whether rows must be split before each gets its own copy of so many bytes.
+// TooMany reports whether rows must be split before each row gets its own copy of so many bytes.
 func TooMany(rows, bytes int) bool { return rows > 1 && rows*bytes > program.MaximumBatch }
 
-// MergedRows is the size up to which batches that leave together are joined into one: beyond it a copy
-// costs more than a batch more.
+// MergedRows is the size up to which batches that leave together are joined into one. Beyond that size, copying
+// the rows costs more than a further batch.
 const MergedRows = 1024
 
-// Part returns neighbours among the selected rows, with their shares. before counts the selected rows in front of them.
+// Part returns a run of the selected rows, with their shares. The argument before counts the selected rows in front of that run.
 func (r *Rows) Part(selected []int32, before int) *Rows {
 	part := &Rows{Frame: r.Frame.Take(selected), Marks: batch.TakeMarks(r.Marks, selected), Keys: r.Keys.Take(selected), Acks: r.Acks.Copy(selected)}
 	part.Origins = r.Origins.Take(selected)
@@ -190,4 +196,75 @@ func (r *Rows) Part(selected []int32, before int) *Rows {
 		part.Order = append(part.Order, columnar.Slice(column, before, before+len(selected)))
 	}
 	return part
+}
+
+// Ascending returns the numbers from 0 up to count, which select all rows of a batch.
+func Ascending(count int) []int32 {
+	list := make([]int32, count)
+	for i := range list {
+		list[i] = int32(i)
+	}
+	return list
+}
+
+// KeysOf returns the keys of a batch whose rows lie in these branches.
+func KeysOf(list []*branch.Key) batch.Keys {
+	if list[0] == nil {
+		return batch.Keys{}
+	}
+	ordinals := make(map[*branch.Key]uint32, len(list))
+	keys := batch.Keys{Row: make([]uint32, len(list)), Table: make([]*branch.Key, 0, len(list))}
+	for i, key := range list {
+		ordinal, known := ordinals[key]
+		if !known {
+			ordinal = uint32(len(keys.Table))
+			ordinals[key] = ordinal
+			keys.Table = append(keys.Table, key)
+		}
+		keys.Row[i] = ordinal
+	}
+	if len(keys.Table) == 1 {
+		keys.Row = nil
+	}
+	return keys
+}
+
+// WidestKey returns the bytes of text in the largest branch key of a batch.
+func WidestKey(keys batch.Keys) (widest int) {
+	for _, key := range keys.Table {
+		bytes := 0
+		for _, value := range key.Values {
+			text, _ := value.(string)
+			bytes += len(text)
+		}
+		widest = max(widest, bytes)
+	}
+	return widest
+}
+
+// OrderOf returns the columns of Rows.Order for some of the selected rows.
+func OrderOf(r *Rows, selected []int32) []arrow.Array {
+	if selected == nil || len(selected) == r.Count() {
+		return r.Order
+	}
+	if r.Frame.Selection == nil {
+		return columnar.TakeAll(r.Order, selected)
+	}
+	positions, at := make([]int32, len(selected)), int32(0)
+	for i, row := range selected {
+		for r.Frame.Selection[at] != row {
+			at++
+		}
+		positions[i] = at
+	}
+	return columnar.TakeAll(r.Order, positions)
+}
+
+// OrderOfRanking returns the order of tuples that have some ascending columns in front of the keys.
+func OrderOfRanking(plan *revision.Ranking, leading int) columnar.RowOrder {
+	descending := make([]bool, leading+len(plan.Keys.Blocks))
+	for _, key := range plan.Descending {
+		descending[leading+int(key)] = true
+	}
+	return columnar.RowOrder{NullsLast: true, Descending: descending}
 }

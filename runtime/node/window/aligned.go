@@ -268,7 +268,7 @@ func (w *Set) nextStart(panes []*pane, start int64) int64 {
 
 // dropFirst forgets the first pane of a branch.
 func (w *Set) dropFirst(state *window) {
-	w.endLedger(state.panes[0])
+	w.endRunningTotal(state.panes[0])
 	if s := state.panes[0].summary; s != nil && s.groups <= spareRows/4 && s.talliesEach == 0 {
 		s.reset()
 		w.spare.summary = s
@@ -284,8 +284,8 @@ func (w *Set) dropFirst(state *window) {
 
 // finishAligned emits the earliest window of a branch.
 func (w *Set) finishAligned(c closing) {
-	if l := c.state.panes[0].ledger; l != nil {
-		w.closeLedger(l, c.now)
+	if l := c.state.panes[0].runningTotal; l != nil {
+		w.closeRunningTotal(l, c.now)
 		return
 	}
 	if w.slides(c.start) {

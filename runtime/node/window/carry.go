@@ -44,13 +44,13 @@ func (p *pane) rearrange(plan *revision.WindowProcessor, origins []int) {
 	}
 }
 
-// resume lets the ledgers of a predecessor go on under this plan. What they have not emitted is due at once.
+// resume lets the running totals of a predecessor go on under this plan. What they have not emitted is due at once.
 func (w *Set) resume(origins []int, now int64) {
-	w.changed = timers.Heap[*ledger]{}
+	w.changed = timers.Heap[*runningTotal]{}
 	for _, state := range w.windows {
 		w.due.Disarm(state)
 		for _, p := range state.panes {
-			l := p.ledger
+			l := p.runningTotal
 			for i := range l.marks {
 				l.marks[i].touched = min(l.marks[i].touched, w.Running) // without a TTL, that is not saved
 			}

@@ -2,7 +2,7 @@ package window
 
 import "nervix/runtime/clock"
 
-// ages orders the groups of a ledger by their last rows, or the rows of LATEST BY. It is a ring in which group n has place n+1, and place 0 lies
+// ages orders the groups of a running total by their last rows, or the rows of LATEST BY. It is a ring in which group n has place n+1, and place 0 lies
 // between the newest and the oldest. A place that is in no ring points at itself.
 type ages []struct{ older, newer int32 }
 
@@ -35,9 +35,9 @@ func (a ages) oldest() int32 {
 	return a[0].newer - 1
 }
 
-// nextToExpire returns the oldest group of a ledger, and when it expires. A group stays until its last change was emitted,
+// nextToExpire returns the oldest group of a running total, and when it expires. A group stays until its last change was emitted,
 // or that change would be lost while a sink is down.
-func (w *Set) nextToExpire(l *ledger) (group int32, at int64, found bool) {
+func (w *Set) nextToExpire(l *runningTotal) (group int32, at int64, found bool) {
 	if group = l.ages.oldest(); group < 0 || l.marks[group].round == w.round {
 		return 0, 0, false
 	}
@@ -49,7 +49,7 @@ func (w *Set) armExpiry(state *window) {
 	if _, armed := state.Due(); armed || len(state.panes) == 0 {
 		return
 	}
-	if _, at, found := w.nextToExpire(state.panes[0].ledger); found {
+	if _, at, found := w.nextToExpire(state.panes[0].runningTotal); found {
 		w.due.Arm(state, at)
 	}
 }
@@ -60,7 +60,7 @@ func (w *Set) Expire() {
 	now := w.Running
 	for state := w.due.Expired(now); state != nil; state = w.due.Expired(now) {
 		w.due.Disarm(state)
-		l := state.panes[0].ledger
+		l := state.panes[0].runningTotal
 		w.account(l, -1)
 		for group, at, found := w.nextToExpire(l); found && at <= now; group, at, found = w.nextToExpire(l) {
 			w.toSave(l)
@@ -80,7 +80,7 @@ func (w *Set) Expire() {
 }
 
 // forget empties a group. Its record stays in the index, where no key matches it.
-func (l *ledger) forget(group int32) {
+func (l *runningTotal) forget(group int32) {
 	const unmatched = 2 // in place of the word that tells whether the first key has a value
 	number := int(group)
 	clear(l.record(number)[rowsWord:])

@@ -10,7 +10,7 @@ import (
 	"nervix/runtime/store/nodestate"
 )
 
-// closing is a window whose rows are in Set.whole.
+// closing is a window whose rows are in aggregator.whole.
 type closing struct {
 	state *window
 	// start and end are its bounds if it has a duration. at is the time of its clock, and now that of the domain.
@@ -19,7 +19,7 @@ type closing struct {
 	tallied *summary
 	// rows are its rows, where an aggregate reads them.
 	rows *pane
-	// version is that of an emission of a ledger, and closed tells that it is the last one.
+	// version is that of an emission of a running total, and closed tells that it is the last one.
 	version int64
 	closed  bool
 	// endless tells that the window has no bounds. Each group then has the times of its rows.
@@ -32,7 +32,7 @@ type closing struct {
 var errNoValue = &failure.InvalidArgument{Operation: "window", Reason: "a change has made a field required, and the group has no value for it"}
 
 // finishPane emits a window that is one pane.
-func (w *Set) finishPane(c closing, p *pane) {
+func (w *aggregator) finishPane(c closing, p *pane) {
 	w.whole.reset()
 	w.whole.add(p)
 	c.tallied, c.rows = &w.whole, p
@@ -40,7 +40,7 @@ func (w *Set) finishPane(c closing, p *pane) {
 }
 
 // finish emits a row for each group of a window.
-func (w *Set) finish(c *closing) {
+func (w *aggregator) finish(c *closing) {
 	whole, out := &w.whole, &w.emitted
 	first, failed := len(out.Low), len(out.Failed)
 	out.Failed = append(out.Failed, c.failed...)
@@ -163,7 +163,7 @@ func (s *summary) result(slot *slot, group int, to *outcome) (cause failure.Fail
 	return cause
 }
 
-func (w *Set) finishTally(c *closing, accumulator int, t *tally, to *outcome) failure.Failure {
+func (w *aggregator) finishTally(c *closing, accumulator int, t *tally, to *outcome) failure.Failure {
 	switch plan := &w.plan.Accumulators[accumulator]; {
 	case plan.Histogram != nil:
 		return to.real(w.percentile(c.state, t, accumulator, c.at))
@@ -199,7 +199,7 @@ func (s *summary) sortRows(p *pane) grouped {
 }
 
 // finishRows appends the value of an aggregate that reads the rows of a group.
-func (w *Set) finishRows(slot *slot, p *pane, rows []int32, to *outcome) failure.Failure {
+func (w *aggregator) finishRows(slot *slot, p *pane, rows []int32, to *outcome) failure.Failure {
 	values := &p.values[slot.Argument]
 	w.picked = slices.DeleteFunc(append(w.picked[:0], rows...), func(row int32) bool { return values.isNull(int(row)) })
 	switch {

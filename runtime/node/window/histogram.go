@@ -71,7 +71,7 @@ func (w *Set) depart(state *window, rows *pane, leaving int, at int64) {
 }
 
 // percentile returns the midpoint of the bucket that holds the rank; false without a value.
-func (w *Set) percentile(state *window, values *tally, index int, at int64) (float64, bool) {
+func (w *aggregator) percentile(state *window, values *tally, index int, at int64) (float64, bool) {
 	h := w.plan.Accumulators[index].Histogram
 	if uint64(cap(w.buckets)) < h.Buckets {
 		w.buckets = make([]int64, h.Buckets)

@@ -2,6 +2,7 @@ package window
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -18,9 +19,16 @@ import (
 	"nervix/runtime/node/table"
 )
 
-// latest is the state of a window with LATEST BY. Only its rows are saved: the groups are an index over them, and a group has
+// Table is the state of a window with LATEST BY. Only its rows are saved: the groups are an index over them, and a group has
 // changed if it has a row that came after the last emission, or a former one.
-type latest struct {
+type Table struct {
+	// Running is the domain time during which rows could have come. Only that time counts towards a TTL.
+	Running int64
+	results aggregator
+	// version is that of the last emission, and step is the argument of EmitFor.
+	version, step int64
+	saved         savedTable
+
 	// rows has the newest row of each key. The Arrival of a deletion is domain time, and that of any other row running time.
 	rows *table.Table
 	// former has a copy of the first row that each group has lost since the last emission. Nothing else names an empty group.
@@ -59,9 +67,9 @@ type link struct {
 	previous, next table.ID
 }
 
-// NewLatest returns an empty set for a plan with LATEST BY. It sums up the groups of many branches at once, so its own plan
+// NewTable returns an empty table for a plan with LATEST BY. It sums up the groups of many branches at once, so the plan of its results
 // also groups by the incarnation of the branch, which is its last argument and its last aggregate.
-func NewLatest(plan *revision.WindowProcessor, input *revision.Schema) *Set {
+func NewTable(plan *revision.WindowProcessor, input *revision.Schema) *Table {
 	own, incarnation := *plan, datatype.Type{Kind: datatype.KindU64}
 	own.Groups = append(slices.Clip(plan.Groups), uint32(len(plan.Accumulators)))
 	own.Accumulators = append(slices.Clip(plan.Accumulators), revision.Accumulator{
@@ -73,7 +81,7 @@ func NewLatest(plan *revision.WindowProcessor, input *revision.Schema) *Set {
 	for _, column := range plan.Latest.Key {
 		key = append(key, table.KeyPart{Type: input.Fields[column].Type, Column: int(column)})
 	}
-	t, ledger := &latest{plan: plan, layout: table.NewLayout(input, key)}, &table.Ledger{}
+	t, ledger := &Table{results: newAggregator(&own), version: math.MinInt64, plan: plan, layout: table.NewLayout(input, key)}, &table.Ledger{}
 	t.rows = table.NewTable(ledger, t.layout, false)
 	t.former = table.NewRows(ledger, correlate.SideTables[correlate.Left], t.layout)
 	keys := &revision.WindowProcessor{}
@@ -86,9 +94,7 @@ func NewLatest(plan *revision.WindowProcessor, input *revision.Schema) *Set {
 		keys.Groups, keys.Accumulators = append(keys.Groups, field.Argument), append(keys.Accumulators, field)
 	}
 	t.index.layout = newLayout(keys)
-	w := NewSet(&own, 0)
-	w.table = t
-	return w
+	return t
 }
 
 // loadedColumn returns the column of the input that an argument is. An earlier block may have loaded it.
@@ -118,8 +124,7 @@ type Updates struct {
 }
 
 // Update stores the rows that are the newest of their keys. It returns those with a null key.
-func (w *Set) Update(u Updates, now int64) (keyless []int32) {
-	t := w.table
+func (t *Table) Update(u Updates, now int64) (keyless []int32) {
 	t.rows.Dated = u.Dated
 	ids := t.rows.Add(t.arrivals(u.Columns, u.Branches, u.Selection))
 	for i, number := range t.number(u.Columns, u.Branches, u.Selection, len(ids)) {
@@ -130,7 +135,7 @@ func (w *Set) Update(u Updates, now int64) (keyless []int32) {
 			keyless = append(keyless, at)
 			continue
 		}
-		row.Time, row.Arrival = u.Times[at], w.Running
+		row.Time, row.Arrival = u.Times[at], t.Running
 		if u.Positions != nil {
 			t.rows.Locate(row, u.Positions[at])
 		}
@@ -157,7 +162,7 @@ func (w *Set) Update(u Updates, now int64) (keyless []int32) {
 	return keyless
 }
 
-func (t *latest) arrivals(columns []arrow.Array, branches batch.Keys, selection []int32) table.Arrivals {
+func (t *Table) arrivals(columns []arrow.Array, branches batch.Keys, selection []int32) table.Arrivals {
 	a := table.Arrivals{Columns: columns, Branches: branches, Selection: selection}
 	for _, column := range t.plan.Latest.Key {
 		a.Key = append(a.Key, columnar.Take(columns[column], selection))
@@ -166,7 +171,7 @@ func (t *latest) arrivals(columns []arrow.Array, branches batch.Keys, selection 
 }
 
 // number returns the group of each selected row, until its next call.
-func (t *latest) number(columns []arrow.Array, branches batch.Keys, selection []int32, count int) []int32 {
+func (t *Table) number(columns []arrow.Array, branches batch.Keys, selection []int32, count int) []int32 {
 	var view pane
 	for _, column := range t.grouped {
 		values := newArgument(columnar.Take(columns[column], selection))
@@ -193,7 +198,7 @@ func incarnations(branches batch.Keys, selection []int32, count int) series {
 	return series{naturals: lives}
 }
 
-func (t *latest) use(number int32, key *branch.Key) *group {
+func (t *Table) use(number int32, key *branch.Key) *group {
 	g := &t.groups[number]
 	if !g.used {
 		g.used, g.key = true, key
@@ -202,13 +207,13 @@ func (t *latest) use(number int32, key *branch.Key) *group {
 	return g
 }
 
-func (t *latest) release(g *group) {
+func (t *Table) release(g *group) {
 	*g = group{}
 	t.used--
 }
 
 // enter makes a row the last one of a group.
-func (t *latest) enter(id table.ID, number int32, key *branch.Key) {
+func (t *Table) enter(id table.ID, number int32, key *branch.Key) {
 	for len(t.links) <= int(id) {
 		t.links = append(t.links, link{})
 	}
@@ -224,7 +229,7 @@ func (t *latest) enter(id table.ID, number int32, key *branch.Key) {
 	}
 }
 
-func (t *latest) unlink(id table.ID) {
+func (t *Table) unlink(id table.ID) {
 	l := t.links[id]
 	g := &t.groups[l.group]
 	if l.previous == 0 {
@@ -244,7 +249,7 @@ func (t *latest) unlink(id table.ID) {
 }
 
 // leave ends a row of a group. successor is the group that its key is in now, or -1.
-func (t *latest) leave(id table.ID, successor int32, now int64) {
+func (t *Table) leave(id table.ID, successor int32, now int64) {
 	number := t.links[id].group
 	t.unlink(id)
 	t.mark(number, now)
@@ -255,7 +260,7 @@ func (t *latest) leave(id table.ID, successor int32, now int64) {
 	}
 }
 
-func (t *latest) mark(number int32, now int64) {
+func (t *Table) mark(number int32, now int64) {
 	if len(t.changed) == 0 {
 		t.due = clock.Add(now, t.plan.Emit.Interval)
 	}
@@ -283,7 +288,7 @@ func inChunks(rows *table.Rows, ids []table.ID, visit func(ids []table.ID, colum
 const keptGroups = 1 << 12
 
 // settle ends a change.
-func (t *latest) settle() {
+func (t *Table) settle() {
 	inChunks(t.rows.Rows, t.lost, func(ids []table.ID, columns []arrow.Array, branches batch.Keys) {
 		t.former.Add(t.arrivals(columns, branches, nil))
 		for _, id := range ids {
@@ -302,7 +307,7 @@ func (t *latest) settle() {
 }
 
 // rename follows a compaction of the rows.
-func (t *latest) rename(renamed []table.ID) {
+func (t *Table) rename(renamed []table.ID) {
 	links, before := make([]link, t.rows.Len()+1), t.ages
 	for id, l := range t.links {
 		links[renamed[id]] = link{l.group, renamed[l.previous], renamed[l.next]}
@@ -318,7 +323,7 @@ func (t *latest) rename(renamed []table.ID) {
 }
 
 // regroup makes the groups from the rows. Those that have changed are due at a time.
-func (t *latest) regroup(due int64) {
+func (t *Table) regroup(due int64) {
 	t.index, t.groups, t.used, t.textBytes = summary{layout: t.index.layout}, nil, 0, 0
 	t.links, t.ages, t.changed = make([]link, 0, t.rows.Len()+1), nil, nil
 	for _, rows := range [...]*table.Rows{t.former, t.rows.Rows} {
@@ -345,17 +350,18 @@ func (t *latest) regroup(due int64) {
 	t.due = due
 }
 
-func (t *latest) changeAll(now int64) {
+// ChangeAll makes every group due for an emission.
+func (t *Table) ChangeAll(now int64) {
 	for number := range t.groups {
 		if t.groups[number].used {
 			t.mark(int32(number), now)
 		}
 	}
-	t.emitted, t.due = 0, now
+	t.emitted, t.due, t.saved.version = 0, now, true
 }
 
-// nextExpiry returns the running time at which the oldest row expires.
-func (t *latest) nextExpiry() (int64, bool) {
+// NextExpiry returns the running time at which the oldest row expires.
+func (t *Table) NextExpiry() (int64, bool) {
 	id := t.ages.oldest()
 	if id < 0 {
 		return 0, false
@@ -363,25 +369,24 @@ func (t *latest) nextExpiry() (int64, bool) {
 	return clock.Add(t.rows.At(table.ID(id)).Arrival, t.plan.Emit.TTL), true
 }
 
-// ExpireRows removes the rows of LATEST BY that have not been replaced for their TTL.
-func (w *Set) ExpireRows(now int64) {
-	t := w.table
-	for at, pending := t.nextExpiry(); pending && at <= w.Running; at, pending = t.nextExpiry() {
+// Expire removes the rows that have not been replaced for their TTL.
+func (t *Table) Expire(now int64) {
+	for at, pending := t.NextExpiry(); pending && at <= t.Running; at, pending = t.NextExpiry() {
 		t.leave(table.ID(t.ages.oldest()), -1, now)
 	}
 	t.settle()
 }
 
 // ForgetDeletions is table.Table.Forget. It also returns the arrival of the first deletion that is left; false without any.
-func (w *Set) ForgetDeletions(arrived int64) (waits bool, first int64, left bool) {
-	waits = w.table.rows.Forget(arrived)
-	w.table.settle()
-	first, left = w.table.rows.NextEnding()
+func (t *Table) ForgetDeletions(arrived int64) (waits bool, first int64, left bool) {
+	waits = t.rows.Forget(arrived)
+	t.settle()
+	first, left = t.rows.NextEnding()
 	return waits, first, left
 }
 
-// drop forgets branches, and returns the number of their rows.
-func (t *latest) drop(keys []*branch.Key) int {
+// Drop forgets branches, and returns the number of their rows.
+func (t *Table) Drop(keys []*branch.Key) int {
 	rows := t.rows.Drop(keys) + t.former.Drop(keys)
 	if rows == 0 {
 		return 0
@@ -403,7 +408,17 @@ func (t *latest) drop(keys []*branch.Key) int {
 	return rows
 }
 
-func (t *latest) size() (rows int, bytes int64) {
+// Evicted lists the branches that have ended and are not dropped yet.
+func (t *Table) Evicted() []*branch.Key { return t.rows.Evicted() }
+
+// Open counts the branches that have rows.
+func (t *Table) Open() int { return t.rows.Pinned() }
+
+// Discard unpins the branches of a table that is not used any more.
+func (t *Table) Discard() { t.rows.Discard() }
+
+// Size returns the retained rows and their bytes.
+func (t *Table) Size() (rows int, bytes int64) {
 	const linkBytes, ageBytes, chainBytes = 12, 8, 32
 	eachGroup := chainBytes + 8*t.index.wordsEach + 16*t.index.textsEach
 	index := int64(linkBytes*len(t.links) + ageBytes*len(t.ages) + eachGroup*len(t.groups))

@@ -55,8 +55,8 @@ type pane struct {
 	summary         *summary
 	summed, dropped int
 	counted         *slide // whose tallies have the rows
-	// ledger is all that a pane has with EMIT EACH. dropped then counts its groups.
-	ledger *ledger
+	// runningTotal is all that a pane has with EMIT EACH. dropped then counts its groups.
+	runningTotal *runningTotal
 }
 
 // series holds one argument's values of the retained rows, in the slice that fits its type.

@@ -119,12 +119,12 @@ func seriesType(t datatype.Type) arrow.DataType {
 type capturedWindows struct {
 	pane
 	// expected is about the number of their rows.
-	expected     int
-	incarnations []uint64
-	firsts       []int64
-	departed     *array.RecordBuilder
-	branches     []int64
-	ledgers      capturedLedgers
+	expected      int
+	incarnations  []uint64
+	firsts        []int64
+	departed      *array.RecordBuilder
+	branches      []int64
+	runningTotals capturedRunningTotals
 }
 
 // Saving does nothing: no source waits for the windows alone.
@@ -135,9 +135,6 @@ func (w *Set) Stop() { w.saved.stopped = true }
 
 // Capture returns what changed since the previous call, or everything.
 func (w *Set) Capture(whole bool) nodestate.Changes {
-	if w.table != nil {
-		return w.captureRows(whole)
-	}
 	saved := &w.saved
 	changes := nodestate.Changes{Live: w.rows + w.entries + 3*len(w.windows), Gone: saved.gone}
 	if whole {
@@ -146,7 +143,7 @@ func (w *Set) Capture(whole bool) nodestate.Changes {
 	}
 	if len(saved.fresh) > 0 {
 		c := &capturedWindows{pane: pane{values: make([]series, len(w.plan.ArgumentTypes))}, departed: array.NewRecordBuilder(memory.DefaultAllocator, savedDepartures)}
-		c.ledgers.groups.layout, c.expected = w.whole.layout, min(saved.changes, w.rows)
+		c.runningTotals.groups.layout, c.expected = w.whole.layout, min(saved.changes, w.rows)
 		cited := make([]*branch.Key, 0, len(saved.fresh))
 		for _, open := range saved.fresh {
 			if whole || open.unsaved { // or else it has ended
@@ -163,10 +160,10 @@ func (w *Set) Capture(whole bool) nodestate.Changes {
 			if w.stored == nil {
 				return c.tables(w.shape().Rows)
 			}
-			rows, err = w.stored.table(c.ledgers.groupHeads, &c.ledgers.groups)
+			rows, err = w.stored.table(c.runningTotals.groupHeads, &c.runningTotals.groups)
 			return rows, departed, err
 		}
-		c.ledgers.addTables(&changes)
+		c.runningTotals.addTables(&changes)
 		changes.AddIntegers(branchesTable, savedBranches, c.branches)
 		branch.Cite(&changes, cited)
 	}
@@ -216,8 +213,8 @@ func (c *capturedWindows) add(w *window, all, remembers bool) {
 }
 
 func (c *capturedWindows) addRows(w *window, p *pane, all bool) {
-	if p.ledger != nil {
-		c.ledgers.add(p.ledger, all)
+	if p.runningTotal != nil {
+		c.runningTotals.add(p.runningTotal, all)
 	}
 	if all {
 		p.saved = 0
@@ -471,9 +468,9 @@ func (r *Restoring) Finish(cited *branch.Cited) *Set {
 			r.set.restoreSessions(w)
 		}
 		for _, p := range w.panes {
-			if p.ledger != nil {
-				r.set.rebuild(p.ledger, nil)
-				r.set.entries += p.ledger.entries
+			if p.runningTotal != nil {
+				r.set.rebuild(p.runningTotal, nil)
+				r.set.entries += p.runningTotal.entries
 			}
 		}
 		_, rows, bytes := w.size()

@@ -18,7 +18,7 @@ import (
 
 // Set has the windows of all branches of one step.
 type Set struct {
-	plan *revision.WindowProcessor
+	aggregator
 	grid grid
 	// slot has the start of the last window of the latest row, and the times that share all its windows. The first of those
 	// lies between earliest and the end of slot.
@@ -26,44 +26,31 @@ type Set struct {
 	earliest int64
 	// filling is the pane that a row has just come to in time.
 	filling *pane
-	// endless is what Endless tells, and histograms tells that some aggregate is one.
-	endless, histograms bool
-	// stored is nil without ledgers.
+	// endless is what Endless tells.
+	endless bool
+	// stored is nil without running totals.
 	stored *groupsForm
-	// table is nil without LATEST BY. With it, the set has no windows.
-	table *latest
 	State
 	saved savedWindows
 	spare sparePanes
-	// owners, buckets and counters serve percentiles.
-	owners   []int
-	buckets  []int64
-	counters []counter
-	emitted  Emissions
-	// whole is the window that closes, and part one of its parts. The lists are memory that each window uses.
-	whole, part summary
-	covered     []*pane
-	picked      []int32
-	ranked      []float64
-	ordered     []int64
-	recent      *recentTexts
+	// part is a part of the window that closes, and covered lists the panes of that window.
+	part    summary
+	covered []*pane
+	recent  *recentTexts
 	// drops tells that a pane needs its rows no longer once it has summed them up. Only a replay saves none.
 	drops bool
 	// foldsRuns tells that a pane need not retain a run of rows at all, and foldsAll the same for every batch.
 	foldsRuns, foldsAll bool
-	// view has the columns of a batch as a pane, and viewed is the number of the last one that a run has put there.
-	view      pane
+	// viewed is the number of the last batch that a run has put into the view.
 	viewed    int64
 	placement placement
 	// begun counts the branches that have got rows for WIDTH ALL.
 	begun int64
 
-	// Of the batch in process: its windows in the order of its key table, the arriving row, and whether its rows pin their
-	// branches.
+	// Of the batch in process: its windows in the order of its key table, and whether its rows pin their branches.
 	found []*window
 	// warmed only keeps the compiler from leaving out the reads of warm.
 	warmed int64
-	row    int32
 	pin    bool
 }
 
@@ -86,34 +73,13 @@ type State struct {
 	rows, pins int
 	bytes      int64
 
-	// changed has the ledgers with groups that wait for an emission. All of those leave together, which ends a round.
-	changed timers.Heap[*ledger]
+	// changed has the running totals with groups that wait for an emission. All of those leave together, which ends a round.
+	changed timers.Heap[*runningTotal]
 	// version is that of the last emission, and batches counts the calls of Add.
 	round, version, batches int64
-	entries                 int // of all ledgers
+	entries                 int // of all running totals
 	// step is that of EmitFor.
 	step int64
-}
-
-// Emissions are finished windows, with a row for each of their groups.
-type Emissions struct {
-	columns   []outcome // one per accumulator
-	Low, High []int64
-	Keys      []*branch.Key
-	Rows      []int32 // of the batch that completed each; they mean nothing when time did
-	Windows   []int32 // for each row, the first one of its window
-	// Failed are those with an aggregate that failed, each with the first cause.
-	Failed []Failed
-}
-
-// Failed is a row of a batch that counts in no window, or an emission.
-type Failed struct {
-	Row int32
-	// Argument is the one that kept the row out, or -1.
-	Argument int32
-	Cause    failure.Failure
-	// Text quotes the assignment whose aggregate has failed, if one has.
-	Text string
 }
 
 // ErrLate is the cause for a row whose ALIGNED windows have all closed, or whose session has.
@@ -121,62 +87,25 @@ var ErrLate failure.Failure = &failure.LateRow{Reason: "every window that covers
 
 // NewSet returns an empty set; origin is the version of the START AT of its domain.
 func NewSet(plan *revision.WindowProcessor, origin uint64) *Set {
-	w := &Set{plan: plan, grid: gridOf(plan), owners: owners(plan.Accumulators), State: State{
+	w := &Set{aggregator: newAggregator(plan), grid: gridOf(plan), State: State{
 		windows: map[*branch.Key]*window{}, sources: map[int64]int64{}, Closed: watermark.None, Latest: watermark.None, origin: origin,
 		round: 1, version: math.MinInt64,
 	}}
-	w.whole.layout = newLayout(plan)
 	w.part.layout = w.whole.layout
 	w.drops = plan.UntilEnd && !w.whole.readsRows && !slices.ContainsFunc(w.owners, func(owner int) bool { return owner >= 0 })
-	w.histograms = slices.ContainsFunc(plan.Accumulators, func(a revision.Accumulator) bool { return a.Histogram != nil })
 	w.endless = Endless(plan)
-	if plan.Emit != nil && plan.Latest == nil {
+	if plan.Emit != nil {
 		w.stored = newGroupsForm(w.whole.layout)
 	}
-	w.view.values = make([]series, len(plan.ArgumentTypes))
 	w.foldsAll = plan.UntilEnd && plan.Alignment == nil && foldsInPlace(w.whole.layout)
 	if w.whole.keyTexts > 0 && plan.Emit == nil {
 		w.recent = new(recentTexts)
 	}
-	w.reset(0)
 	return w
 }
 
 // Transient tells that the set will neither be saved nor have a successor, as in a replay.
 func (w *Set) Transient() { w.foldsRuns = hasGrid(w.plan) && foldsInPlace(w.whole.layout) }
-
-// reset begins the next emissions, with room for some rows.
-func (w *Set) reset(rows int) {
-	columns := make([]outcome, len(w.plan.Accumulators))
-	for i := range columns {
-		columns[i] = outcome{plan: &w.plan.Accumulators[i], form: formOf(w.plan.Accumulators[i].Type)}
-		if columns[i].form < textForm {
-			columns[i].bits = make([]uint64, 0, rows)
-		} else if columns[i].form == textForm {
-			columns[i].texts = make([]string, 0, rows)
-		}
-	}
-	w.emitted = Emissions{
-		columns: columns, Low: make([]int64, 0, rows), High: make([]int64, 0, rows), Keys: make([]*branch.Key, 0, rows),
-		Rows: make([]int32, 0, rows), Windows: make([]int32, 0, rows),
-	}
-}
-
-// mostReserved bounds the room for the next emissions, which are taken to be as many as the last ones.
-const mostReserved = 8192
-
-// Take returns the windows that have finished since the last call, with one column for each accumulator.
-func (w *Set) Take() (done Emissions, columns []arrow.Array, err error) {
-	if len(w.emitted.Low) == 0 {
-		return done, nil, nil
-	}
-	done, columns = w.emitted, make([]arrow.Array, len(w.emitted.columns))
-	w.reset(min(len(done.Low), mostReserved))
-	for i := 0; i < len(columns) && err == nil; i++ {
-		columns[i], err = done.columns[i].column()
-	}
-	return done, columns, err
-}
 
 // Rows are the selected rows of a batch. Arguments hold the values of each of them.
 type Rows struct {
@@ -208,7 +137,7 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 	case r.Count == 0:
 	case w.endless && len(w.found) == 1 && !w.histograms:
 		w.look(&r, values)
-		w.enter(w.ledgerOf(w.found[0], w.onlyPane(w.found[0])), 0, r.Count, now)
+		w.enter(w.runningTotalOf(w.found[0], w.onlyPane(w.found[0])), 0, r.Count, now)
 		r.Count = 0
 	case w.plan.Emit != nil:
 		w.placement.times = slices.Grow(w.placement.times[:0], r.Count)[:r.Count]
@@ -328,21 +257,6 @@ func (w *Set) newWindow(key *branch.Key) *window {
 
 // unbranched stands for the table of a batch without branches.
 var unbranched [1]*branch.Key
-
-// unfit finds the first histogram that has no bucket for its argument of a row.
-func (w *Set) unfit(values arguments, row int) (accumulator int, cause failure.Failure) {
-	for i := 0; w.histograms && i < len(w.plan.Accumulators); i++ {
-		if w.plan.Accumulators[i].Aggregate != revision.AggregatePercentile {
-			continue
-		}
-		if argument := &values[w.plan.Accumulators[i].Argument]; argument.reals != nil && !argument.isNull(row) && !finite(argument.reals[row]) {
-			return i, &failure.InvalidArgument{Operation: "PERCENTILE_LINEAR_HISTOGRAM", Reason: "the value is not finite"}
-		}
-	}
-	return 0, nil
-}
-
-func finite(value float64) bool { return value-value == 0 }
 
 // arrive closes the windows that end before a row, adds the row, and closes the window if that fills it.
 func (w *Set) arrive(state *window, at int64, values arguments, row int, now int64) {
@@ -482,9 +396,6 @@ func (w *Set) arm(state *window) {
 
 // Drop forgets branches, and returns the number of their rows.
 func (w *Set) Drop(keys []*branch.Key) int {
-	if w.table != nil {
-		return w.table.drop(keys)
-	}
 	before := w.rows
 	for _, key := range keys {
 		state := w.windows[key]
@@ -494,7 +405,7 @@ func (w *Set) Drop(keys []*branch.Key) int {
 		_, rows, bytes := state.size()
 		w.rows, w.bytes = w.rows-rows, w.bytes-bytes
 		for _, p := range state.panes {
-			w.endLedger(p)
+			w.endRunningTotal(p)
 		}
 		w.due.Disarm(state)
 		w.unpin(state)
@@ -509,25 +420,16 @@ func (w *Set) Drop(keys []*branch.Key) int {
 
 // Evicted lists the branches that have ended and are not dropped yet.
 func (w *Set) Evicted() []*branch.Key {
-	if w.table != nil {
-		return w.table.rows.Evicted()
-	}
 	return branch.Ended(w.windows)
 }
 
-// Size returns the retained rows and their bytes. Each group of a ledger is a row.
+// Size returns the retained rows and their bytes. Each group of a running total is a row.
 func (w *Set) Size() (rows int, bytes int64) {
-	if w.table != nil {
-		return w.table.size()
-	}
 	return w.rows, w.bytes
 }
 
 // Open counts the windows that have rows.
 func (w *Set) Open() (count int) {
-	if w.table != nil {
-		return w.table.rows.Pinned()
-	}
 	for _, state := range w.windows {
 		open, _, _ := state.size()
 		count += open
@@ -540,23 +442,16 @@ func (w *Set) Pinned() bool { return w.pins > 0 }
 
 // Discard unpins the branches of a set that is not used any more.
 func (w *Set) Discard() {
-	if w.table != nil {
-		w.table.rows.Discard()
-	}
 	for _, state := range w.windows {
 		w.unpin(state)
 	}
 }
 
-// TakeOver continues from another set that Fits. It leaves the times of the rows alone even if the domain clock was set back:
+// TakeOver continues from another set. It leaves the times of the rows alone even if the domain clock was set back:
 // they are event times.
 func (w *Set) TakeOver(from *Set, carry statename.Carry, now int64) {
 	origin := w.origin
 	w.State = from.State
-	if w.table != nil {
-		w.table.takeOver(from.table, now)
-		return
-	}
 	if carry.Arguments != nil {
 		w.rearrange(carry)
 	}

@@ -185,7 +185,7 @@ func (s *sketch) counters(list []counter) (_ []counter, total int64) {
 }
 
 // approximate returns what quantile does for the rounded values; false without any.
-func (w *Set) approximate(s *sketch, percent float64) (float64, bool) {
+func (w *aggregator) approximate(s *sketch, percent float64) (float64, bool) {
 	list, total := s.counters(w.counters[:0])
 	if w.counters = list; total == 0 {
 		return 0, false

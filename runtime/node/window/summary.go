@@ -44,7 +44,7 @@ type layout struct {
 	wordsEach, textsEach, listsEach, talliesEach, keyTexts int
 	// readsRows tells that some aggregate has no summary.
 	readsRows bool
-	// lasting tells that the summaries are those of ledgers, and tracks that somebody saves what their tallies get.
+	// lasting tells that the summaries are those of running totals, and tracks that somebody saves what their tallies get.
 	lasting, tracks bool
 
 	// Memory that all summaries of a set use in turn.

@@ -14,7 +14,7 @@ type tally struct {
 	texts   map[string]int64
 	// sketch takes the place of both where the slot says so; nil without a value.
 	sketch *sketch
-	// textBytes are those of the texts that a ledger remembers.
+	// textBytes are those of the texts that a running total remembers.
 	textBytes int64
 }
 
@@ -150,7 +150,7 @@ type distinctValue struct {
 	text               string
 }
 
-// remember adds a value to a tally of a ledger. Nothing is ever taken out there, so only its first row counts.
+// remember adds a value to a tally of a running total. Nothing is ever taken out there, so only its first row counts.
 func (s *summary) remember(t *tally, value distinctValue) {
 	if s.slots[value.accumulator].value != textForm {
 		if t.numbers[value.number] != 0 {

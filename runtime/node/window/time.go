@@ -79,28 +79,13 @@ func (w *window) leaving(step revision.WindowBound, full bool) int {
 	return count
 }
 
-// Deadline returns the time, of the kind of Closed, at which the next window ends or a group or row expires.
+// Deadline returns the time, of the kind of Closed, at which the next window ends or a group expires.
 func (w *Set) Deadline() (int64, bool) {
-	if w.table != nil {
-		return w.table.nextExpiry()
-	}
 	return w.due.Next()
 }
 
 // DueAt reports whether a window ends at or before such a time.
 func (w *Set) DueAt(at int64) bool { return w.due.Expired(at) != nil }
-
-// mostEmitted bounds the bytes of the results that wait for Take. Each of many overlapping windows may list all rows.
-const mostEmitted = 16 << 20
-
-// hasRoom reports whether fewer than most rows wait for Take, and whether they are small enough for more.
-func (w *Set) hasRoom(most int) bool {
-	bytes := int64(0)
-	for i := range w.emitted.columns {
-		bytes += w.emitted.columns[i].bytes
-	}
-	return len(w.emitted.Low) < most && bytes < mostEmitted
-}
 
 // CloseDue finishes the windows that are over, as long as there is room for their results.
 func (w *Set) CloseDue(now int64, most int) {

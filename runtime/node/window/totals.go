@@ -1,29 +1,12 @@
 package window
 
-import (
-	"slices"
-
-	"nervix/runtime/batch"
-)
+import "slices"
 
 // foldsInPlace reports whether rows can be summed up where they lie in their batch. The summary must then keep no
 // text but the keys, and give the same results however the rows are cut, which the rounding of a spread does not.
 func foldsInPlace(l *layout) bool {
 	return !l.lasting && !l.readsRows && l.textsEach == l.keyTexts && l.listsEach+l.talliesEach == 0 &&
 		!slices.ContainsFunc(l.slots, func(s slot) bool { return s.method == spreading })
-}
-
-// look shows the selected rows of a batch in the view.
-func (w *Set) look(r *Rows, values arguments) {
-	if w.view.times = r.Times; r.Selection != nil {
-		w.view.times = batch.Pick(r.Times, r.Selection)
-	}
-	for i, shown := range values {
-		if w.whole.listsEach == 0 {
-			shown.lists = nil // they are only counted, but a pane may still retain other rows of the batch
-		}
-		w.view.values[i] = shown.view(r.Count, w.view.values[i].texts)
-	}
 }
 
 // foldBatch sums up the rows of a window without branches, and retains none.
@@ -46,20 +29,20 @@ func (w *Set) foldView(p *pane, from, to int) {
 	p.dropped += to - from
 }
 
-// placement sorts the rows of a batch by their ledgers, so that each sums up one range of the view.
+// placement sorts the rows of a batch by their running totals, so that each sums up one range of the view.
 type placement struct {
-	ledgers []*ledger
-	// rows are those that count, and owners has for each the number of its ledger.
+	runningTotals []*runningTotal
+	// rows are those that count, and owners has for each the number of its running total.
 	rows, owners, sorted []int32
 	// times has those of all selected rows. A window may count a row at another time than its own.
 	times []int64
 }
 
-// place notes the pane of a row, where windows have ledgers.
+// place notes the pane of a row, where windows have running totals.
 func (w *Set) place(state *window, to *pane, at int64, row int) {
-	p, l := &w.placement, w.ledgerOf(state, to)
+	p, l := &w.placement, w.runningTotalOf(state, to)
 	if l.placed == 0 {
-		l.ordinal, p.ledgers = int32(len(p.ledgers)), append(p.ledgers, l)
+		l.ordinal, p.runningTotals = int32(len(p.runningTotals)), append(p.runningTotals, l)
 	}
 	l.placed++
 	p.rows, p.owners, p.times[row] = append(p.rows, int32(row)), append(p.owners, l.ordinal), at
@@ -72,24 +55,24 @@ func (w *Set) enterPlaced(count int, values arguments, now int64) {
 		return
 	}
 	w.look(&Rows{Count: count, Times: p.times}, values)
-	if len(p.ledgers) > 1 || len(p.rows) < count {
+	if len(p.runningTotals) > 1 || len(p.rows) < count {
 		start := int32(0)
-		for _, l := range p.ledgers {
+		for _, l := range p.runningTotals {
 			l.placed, start = start, start+l.placed
 		}
 		p.sorted = slices.Grow(p.sorted[:0], len(p.rows))[:len(p.rows)]
 		for i, row := range p.rows {
-			l := p.ledgers[p.owners[i]]
+			l := p.runningTotals[p.owners[i]]
 			p.sorted[l.placed] = row
 			l.placed++
 		}
 		w.view.keep(p.sorted)
 	}
 	from := 0
-	for _, l := range p.ledgers { // placed is now the end of its range
+	for _, l := range p.runningTotals { // placed is now the end of its range
 		w.enter(l, from, int(l.placed), now)
 		from, l.placed = int(l.placed), 0
 	}
-	clear(p.ledgers)
-	p.ledgers, p.rows, p.owners = p.ledgers[:0], p.rows[:0], p.owners[:0]
+	clear(p.runningTotals)
+	p.runningTotals, p.rows, p.owners = p.runningTotals[:0], p.rows[:0], p.owners[:0]
 }

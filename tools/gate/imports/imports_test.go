@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/stretchr/testify/require"
 )
 
 // allowed lists the layers that each layer may import. Anything within a layer may import its
@@ -57,6 +59,7 @@ var guarded = []struct {
 	// No task and no other operation knows the ingestor or the emitter.
 	{"runtime/node/ingest", []string{"runtime/execution"}},
 	{"runtime/node/emit", []string{"runtime/execution"}},
+	{"runtime/node/kinds", []string{"runtime/execution"}},
 	{"runtime/node", []string{"runtime/execution", "controlplane", "tools"}},
 	{"runtime/execution", []string{"controlplane", "cmd", "tools"}},
 }
@@ -97,6 +100,26 @@ type listed struct {
 	Deps         []string
 	TestImports  []string
 	XTestImports []string
+}
+
+// partsOfTheTask are the only packages below runtime/node on which the task may depend. No kind of step belongs here.
+var partsOfTheTask = []string{"flush", "operator", "outbox", "position", "timers"}
+
+func TestTheTaskAndTheKindsOfProcessorDoNotKnowEachOther(t *testing.T) {
+	const task = "nervix/runtime/node"
+	dependencies := map[string][]string{}
+	for _, p := range list(t) {
+		dependencies[p.ImportPath] = p.Deps
+	}
+	require.Contains(t, dependencies[task], task+"/operator")
+	for _, dependency := range dependencies[task] {
+		name, below := strings.CutPrefix(dependency, task+"/")
+		if below && !slices.Contains(partsOfTheTask, name) {
+			t.Errorf("the task depends on %s: give the step a role in package operator instead", dependency)
+		}
+	}
+	require.Contains(t, dependencies[task+"/kinds"], task+"/operator")
+	require.NotContains(t, dependencies[task+"/kinds"], task, "a kind of processor knows its task only as an operator.Host")
 }
 
 func TestImportRules(t *testing.T) {

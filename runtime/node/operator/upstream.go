@@ -1,0 +1,91 @@
+package operator
+
+import (
+	"slices"
+	"time"
+
+	"github.com/zeebo/xxh3"
+
+	"nervix/generated/message"
+	"nervix/runtime/watermark"
+)
+
+// The sides of a join.
+const (
+	Left = iota
+	Right
+)
+
+// These spans of wall time lie between two probes of a step. A step that gets no rows waits for a quarter of that silence,
+// up to LongestProbe, so that an idle domain costs next to nothing.
+const (
+	ShortestProbe = 10 * time.Millisecond
+	UsualProbe    = 250 * time.Millisecond
+	LongestProbe  = 10 * time.Second
+)
+
+// RemoteInterval is the wall time between two questions for the progress of a source on another cluster node.
+const RemoteInterval = 250 * time.Millisecond
+
+// Upstream is what feeds a step, or one side of a join. It never changes: after a change of the graph, Host.Upstream returns
+// another pointer, and a probe that was sent before may never arrive.
+type Upstream struct {
+	Sources []watermark.Progress
+	// Names has the SourceNumber of each source.
+	Names []int64
+	// Undated tells that no source has TIMESTAMP AT. The marks of rows do not show that behind a step that stores its rows.
+	Undated bool
+	// Arrivals tells that at least one source has no TIMESTAMP AT.
+	Arrivals bool
+	// Redated tells that a step on the way gives its rows new times.
+	Redated bool
+	// Send starts a barrier at the sources. The barrier follows the rows that were read before it, up to the step itself.
+	Send func(message.Barrier) *Probe
+}
+
+// Probe is a barrier that a step has sent. After the arrival, the task asks the step for its deadline again.
+type Probe struct {
+	// Arrived tells that the barrier has come back. Until then, the step may read no other field.
+	Arrived bool
+	// Barrier is what the probe has learnt on its way.
+	message.Barrier
+	// Cost is the time that the steps upstream have spent on the probe.
+	Cost time.Duration
+}
+
+// Started reports whether all sources have started.
+func (u *Upstream) Started() bool {
+	return !slices.ContainsFunc(u.Sources, func(s watermark.Progress) bool { return !s.Started() })
+}
+
+// SourceNumber returns the hash under which the time of an ingestor is stored.
+func SourceNumber(name string) int64 { return int64(xxh3.HashString(name)) }
+
+// Dated reports whether all rows have the times that their sources have read from them.
+func (u *Upstream) Dated() bool { return len(u.Sources) > 0 && !u.Arrivals && !u.Redated }
+
+// Files reports whether all sources read files on this cluster node.
+func (u *Upstream) Files() bool {
+	return len(u.Sources) > 0 && !slices.ContainsFunc(u.Sources, func(source watermark.Progress) bool {
+		local, is := source.(*watermark.Source)
+		return !is || !local.Lists()
+	})
+}
+
+// OwnTimes reports whether the latest row of a window does not tell how far a source has come, because there is more than
+// one ingestor or the row has another time. An endpoint has a source on each cluster node.
+func (u *Upstream) OwnTimes() bool {
+	return u.Redated || slices.ContainsFunc(u.Names, func(name int64) bool { return name != u.Names[0] })
+}
+
+// Latest returns the latest time that the sources of an ingestor have read.
+func (u *Upstream) Latest(name int64) int64 {
+	latest := watermark.None
+	for i, source := range u.Sources {
+		if u.Names[i] == name {
+			read, _ := source.Latest()
+			latest = max(latest, read)
+		}
+	}
+	return latest
+}
