@@ -13,7 +13,8 @@ import (
 // A place that the log did not know would be written to one disk, and nobody would be told.
 func TestThePlaceOfEveryStateLeadsToItsStep(t *testing.T) {
 	for kind := model.Kind(0); kind.Valid(); kind++ {
-		if key := (model.Key{Kind: kind, Name: "n"}); kind.IsStateful() || kind == model.KindRelay || kind == model.KindIngestor {
+		if kind.IsNode() {
+			key := model.Key{Kind: kind, Name: "n"}
 			found, isStep := keyOf(holdings.PlaceOf("d", planner.Identity(key)))
 			require.True(t, isStep, kind)
 			require.Equal(t, key, found)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/registry"
+	"nervix/generated/connector"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/record"
@@ -119,11 +120,13 @@ func (t *table) follow(relay model.Key) {
 			continue
 		}
 		route, _, _ := strings.Cut(output.Path, ".")
-		switch writer, _ := t.graph.Find(output.From); writer := writer.(type) {
-		case *model.Ingestor:
+		writer, _ := t.graph.Find(output.From)
+		ingestor, ingests := writer.(*model.Ingestor)
+		switch {
+		case ingests:
 			t.tested(output.From, predicates(writer, route))
-			t.source(writer)
-		case *model.Junction, *model.Reingestor, *model.Deduplicator, *model.Reorderer, *model.Inferencer, *model.LookupJoin:
+			t.source(ingestor)
+		case model.IsRowWise(writer):
 			t.tested(output.From, predicates(writer, route))
 			for _, input := range t.graph.Feeds(output.From) {
 				t.follow(input.From)
@@ -155,6 +158,10 @@ func (t *table) source(m *model.Ingestor) {
 		t.topic(m, source)
 	case *model.PostgresSource:
 		t.publication(m, source)
+	case *model.EndpointSource, *model.NatsSource, *model.HTTPSource, *model.PrometheusSource, *model.PulsarSource, *model.RabbitMQSource,
+		*model.SQSSource, *model.RedisSource, *model.MQTTSource, *model.ZeroMQSource, *model.WebsocketsSource, *model.SyslogSource,
+		*model.ClientSource, *model.JetStreamSource, *model.RedisStreamSource, *model.FileSource:
+		// These sources have no snapshot or deletions that an ingestor could leave out.
 	}
 }
 
@@ -207,7 +214,7 @@ func committedTable(graph *registry.Graph, m *model.Join) (warnings []error) {
 	for _, step := range graph.Upstream(registry.Relays(m.Right.Inputs)...) {
 		found, _ := graph.Find(step)
 		ingestor, is := found.(*model.Ingestor)
-		if !is || !seesBacklog(ingestor.Source) {
+		if !is || !connector.UseSource(ingestor.Source).SeesBacklog {
 			continue
 		}
 		for _, emitter := range awaitedEmitters(graph, step, map[model.Key]bool{}) {
@@ -220,14 +227,6 @@ func committedTable(graph *registry.Graph, m *model.Join) (warnings []error) {
 		}
 	}
 	return warnings
-}
-
-func seesBacklog(source model.Source) bool {
-	switch source.(type) {
-	case *model.KafkaSource, *model.JetStreamSource, *model.RedisStreamSource, *model.PostgresSource, *model.FileSource:
-		return true
-	}
-	return false
 }
 
 // unpausedSources finds the left sources of MATCH LATEST that also feed such a table. Pausing them could stop both joins.

@@ -20,7 +20,8 @@ func PaceWarnings(graph *registry.Graph, m *model.Ingestor) (warnings []error) {
 	var most uint64
 	var timeout *model.Duration // that no sign of life extends, if it is not the default
 	mode, place := "ACK SEQUENTIAL", failure.AtPath("source.mode")
-	switch declared := connector.UseSource(m.Source).Mode.(type) {
+	use := connector.UseSource(m.Source)
+	switch declared := use.Mode.(type) {
 	case *model.AckSequential:
 		most = 1
 	case *model.AckParallel:
@@ -40,7 +41,7 @@ func PaceWarnings(graph *registry.Graph, m *model.Ingestor) (warnings []error) {
 		switch {
 		case commit != nil && most < ack.ElasticMax:
 			narrow.Unit = "commit"
-		case commit == nil && most < fewRows && (connector.UseSink(emitter.Sink).Columns != nil || writesOnce(emitter.Sink)) && !inBatches(m.Source):
+		case commit == nil && most < fewRows && (connector.UseSink(emitter.Sink).Columns != nil || writesOnce(emitter.Sink)) && !use.SenderGroups:
 			narrow.Unit = "transaction"
 		}
 		if narrow.Unit != "" {
@@ -51,15 +52,6 @@ func PaceWarnings(graph *registry.Graph, m *model.Ingestor) (warnings []error) {
 		}
 	}
 	return warnings
-}
-
-// inBatches reports whether senders choose the groups of a source, which may then be larger than its MAX.
-func inBatches(source model.Source) bool {
-	switch source.(type) {
-	case *model.EndpointSource, *model.ClientSource:
-		return true
-	}
-	return false
 }
 
 // awaitedEmitters lists those that the rows of a step or relay reach before any state or DETACHED step has taken them over.
@@ -73,24 +65,14 @@ func awaitedEmitters(graph *registry.Graph, from model.Key, seen map[model.Key]b
 			continue
 		}
 		seen[relation.To] = true
-		onward := relation.To.Kind == model.KindRelay
-		switch next, _ := graph.Find(relation.To); next := next.(type) {
-		case *model.Emitter:
-			if !next.Detached {
-				emitters = append(emitters, next)
-			}
-		case *model.Junction:
-			onward = !next.Detached
-		case *model.Reingestor:
-			onward = !next.Detached
-		case *model.Deduplicator:
-			onward = !next.Detached
-		case *model.Inferencer:
-			onward = !next.Detached
-		case *model.LookupJoin:
-			onward = !next.Detached
+		next, _ := graph.Find(relation.To)
+		if model.IsDetached(next) || model.IsWriteAhead(next) {
+			continue
 		}
-		if onward {
+		emitter, is := next.(*model.Emitter)
+		if is {
+			emitters = append(emitters, emitter)
+		} else {
 			emitters = append(emitters, awaitedEmitters(graph, relation.To, seen)...)
 		}
 	}

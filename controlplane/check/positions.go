@@ -52,49 +52,27 @@ func (p *positions) follow(at way) {
 		return
 	}
 	p.seen[at] = true
-	var detached, numbers bool
-	switch m, _ := p.graph.Find(at.key); m := m.(type) {
+	m, _ := p.graph.Find(at.key)
+	switch m := m.(type) {
 	case *model.Ingestor:
 		p.source(m, at.numbered)
 	case *model.Generator:
 		p.warn(at.key, "makes its rows by the clock", "give the sink a key that follows from the values of a row")
-	case *model.Emitter:
-		detached = m.Detached
-	case *model.Junction:
-		detached = m.Detached
-	case *model.Reingestor:
-		detached = m.Detached
-	case *model.Inferencer:
-		detached = m.Detached
-	case *model.LookupJoin:
-		detached = m.Detached
-	case *model.Deduplicator:
-		detached, numbers = m.Detached, true
-	case *model.Reorderer:
-		detached, numbers = m.Detached, true
-	case *model.WindowProcessor:
-		detached, numbers = m.Detached, true
-	case *model.Correlator:
-		detached, numbers = m.Detached, true
-	case *model.Join:
-		detached, numbers = m.Detached, true
-	case *model.WASMProcessor:
-		detached, numbers = m.Detached, true
 	}
-	if detached {
+	if model.IsDetached(m) {
 		p.warn(at.key, "is DETACHED", "leave DETACHED out")
 		return
 	}
 	for _, feed := range p.graph.Feeds(at.key) {
 		if at.key.Kind != model.KindJoin || !strings.HasPrefix(feed.Path, "right") {
-			p.follow(way{feed.From, at.numbered || numbers})
+			p.follow(way{feed.From, at.numbered || model.IsStateful(m)})
 		}
 	}
 }
 
 func (p *positions) source(m *model.Ingestor, numbered bool) {
-	acknowledges := false
-	switch connector.UseSource(m.Source).Mode.(type) {
+	use, acknowledges := connector.UseSource(m.Source), false
+	switch use.Mode.(type) {
 	case *model.AckSequential, *model.AckParallel:
 		acknowledges = true
 	}
@@ -103,13 +81,11 @@ func (p *positions) source(m *model.Ingestor, numbered bool) {
 		acknowledges = source.Ack != nil
 	case *model.HTTPSource:
 		acknowledges = source.Cursor != nil
-	case *model.ClientSource:
-		numbered = true // each producer decides whether it has a log
 	}
 	switch {
 	case !acknowledges:
 		p.warn(m.ModelKey(), "reads without acknowledgement", "use a source with an ACK mode")
-	case !numbered && !seesBacklog(m.Source):
+	case !numbered && !use.HasPositions:
 		p.warn(m.ModelKey(), "reads a source without positions", "put a deduplicator on a key of the records before the emitter")
 	}
 }

@@ -92,6 +92,8 @@ func judgeOf(m model.Model) func(*versions) *failure.ChangingResults {
 		case *model.MongoDBSink:
 			return judgeTable(sink.Conflict, sink.Values)
 		}
+	case *model.Ingestor, *model.Reingestor, *model.Generator, *model.Junction, *model.Reorderer, *model.Inferencer, *model.WASMProcessor,
+		*model.LookupJoin:
 	}
 	return nil
 }
@@ -139,14 +141,17 @@ func versionsBefore(graph *registry.Graph, m model.Model, tested []string, seen 
 				continue
 			}
 			route, _, _ := strings.Cut(output.Path, ".")
-			switch writer, _ := graph.Find(output.From); writer := writer.(type) {
-			case *model.WindowProcessor:
-				for i := range writer.Routes {
-					if own := &writer.Routes[i]; writer.Emit != nil && route == fmt.Sprintf("routes[%d]", i) {
-						found = append(found, versions{writer, own.Set, own.Ranking, true, slices.Concat(tested, fieldsIn(own.Where))})
+			writer, _ := graph.Find(output.From)
+			window, aggregates := writer.(*model.WindowProcessor)
+			switch {
+			case aggregates:
+				for i := range window.Routes {
+					own := &window.Routes[i]
+					if window.Emit != nil && route == fmt.Sprintf("routes[%d]", i) {
+						found = append(found, versions{window, own.Set, own.Ranking, true, slices.Concat(tested, fieldsIn(own.Where))})
 					}
 				}
-			case *model.Junction, *model.Reingestor, *model.Deduplicator, *model.Reorderer, *model.Inferencer, *model.Join, *model.LookupJoin:
+			case model.IsRowWise(writer) || graph.JoinsSides(output.From):
 				for _, v := range versionsBefore(graph, writer, slices.Concat(tested, conditions(writer, route)), seen) {
 					v.direct = false
 					found = append(found, v)

@@ -54,25 +54,32 @@ func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 		m = whole
 	}
 	all := slices.Concat(unsetFields(graph, m), versionWarnings(graph, m), joinWarnings(graph, m))
-	if client, is := m.(*model.Client); is && !registry.HasMask(m) {
-		for _, warning := range append(clientcheck.Warnings(m), clientcheck.Unread(graph, client)...) {
-			all = append(all, warning)
+	switch m := m.(type) {
+	case *model.Client:
+		if !registry.HasMask(m) {
+			for _, warning := range append(clientcheck.Warnings(m), clientcheck.Unread(graph, m)...) {
+				all = append(all, warning)
+			}
 		}
-	}
-	if window, is := m.(*model.WindowProcessor); is {
-		all = slices.Concat(all, emptyAggregates(graph, window), fractions(window))
-		if width := window.Width.Duration; width != nil && window.Alignment != nil && quantity.IsCalendar(width.Text) {
+	case *model.WindowProcessor:
+		all = slices.Concat(all, emptyAggregates(graph, m), fractions(m))
+		width := m.Width.Duration
+		if width != nil && m.Alignment != nil && quantity.IsCalendar(width.Text) {
 			all = append(all, &failure.FixedMonth{Width: width.Text, Place: failure.AtPath("width.duration")})
 		}
-	}
-	if stored, _ := graph.Find(m.ModelKey()); stored != nil && m.ModelKey().Kind == model.KindIngestor {
-		all = append(all, PaceWarnings(graph, stored.(*model.Ingestor))...) // it may have kept a mode that the statement leaves out
-	}
-	if emitter, is := m.(*model.Emitter); is {
-		all = append(all, positionWarnings(graph, emitter)...)
-	}
-	if function, is := m.(*model.UDF); is && function.Body == nil {
-		all = append(all, script.Warnings(function)...)
+	case *model.Ingestor:
+		stored, _ := graph.Find(m.ModelKey())
+		if stored != nil {
+			all = append(all, PaceWarnings(graph, stored.(*model.Ingestor))...) // it may have kept a mode that the statement leaves out
+		}
+	case *model.Emitter:
+		all = append(all, positionWarnings(graph, m)...)
+	case *model.UDF:
+		if m.Body == nil {
+			all = append(all, script.Warnings(m)...)
+		}
+	case *model.Reingestor, *model.Generator, *model.Junction, *model.Deduplicator, *model.Reorderer, *model.Correlator, *model.Inferencer,
+		*model.WASMProcessor, *model.Join, *model.LookupJoin:
 	}
 	for _, warning := range casts.Failing(m) {
 		all = append(all, warning)

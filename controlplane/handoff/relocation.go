@@ -13,6 +13,7 @@ import (
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
+	"nervix/generated/connector"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/record"
@@ -190,21 +191,16 @@ func unsatisfied(rules *registry.Rules, s *record.DomainSchedule, unit []model.K
 // gaps warns of the moved ingestors whose systems keep nothing for a subscriber that is away.
 func gaps(d *state.Domain, moved []model.Key) (lines []string) {
 	for _, m := range d.Schedule.Models {
-		if ingestor, is := m.(*model.Ingestor); is && d.Running() && slices.Contains(moved, m.ModelKey()) && keepsNothing(ingestor.Source) {
+		ingestor, is := m.(*model.Ingestor)
+		if !is || !d.Running() || !slices.Contains(moved, m.ModelKey()) {
+			continue
+		}
+		use := connector.UseSource(ingestor.Source)
+		if use.Placed && use.LosesUnread {
 			lines = append(lines, "warning: "+violation.Owner(m.ModelKey())+" misses what is published while it moves")
 		}
 	}
 	return lines
-}
-
-func keepsNothing(source model.Source) bool {
-	switch source := source.(type) {
-	case *model.NatsSource, *model.RedisSource, *model.WebsocketsSource, *model.ZeroMQSource:
-		return true
-	case *model.MQTTSource:
-		return !source.Persistent || source.QoS == 0
-	}
-	return false
 }
 
 func named(key model.Key) string {

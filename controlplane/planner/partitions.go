@@ -101,6 +101,9 @@ func (o ownRelays) VisitProcessor(plan *revision.Processor) revision.Plan {
 		o.narrow(operation.MissingRelay)
 	case *revision.Lookup:
 		o.narrow(operation.MissingRelay)
+	case *revision.Junction, *revision.Deduplicator, *revision.WindowProcessor, *revision.Reorderer, *revision.Reingest, *revision.Generator,
+		*revision.Guest, *revision.Inference:
+		// These operations write only to their routes.
 	}
 	return plan
 }

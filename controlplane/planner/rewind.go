@@ -41,6 +41,8 @@ func Recounted(before, graph *registry.Graph, ingestor model.Key) []model.Key {
 			return m.Latest != nil
 		case *model.Correlator, *model.WASMProcessor, *model.Emitter:
 			return false
+		case *model.Ingestor, *model.Reingestor, *model.Generator, *model.Junction, *model.Deduplicator, *model.Reorderer, *model.Inferencer,
+			*model.LookupJoin:
 		}
 		return true
 	})

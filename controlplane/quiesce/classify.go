@@ -171,20 +171,28 @@ func (r *Result) compare(key model.Key, before, after model.Model) {
 // take the place of those of its group. The same goes for the cursor of a poll, the place in a slot, and the files that were read.
 // after is nil for a model that is dropped.
 func EndsOffsets(before, after model.Model) bool {
-	if from, to := sourceOf[model.HTTPSource](before), sourceOf[model.HTTPSource](after); from != nil && from.Cursor != nil {
-		return to == nil || to.Cursor == nil || to.Client != from.Client || to.Cursor.Parameter != from.Cursor.Parameter
+	switch from := registry.SourceOf(before).(type) {
+	case *model.HTTPSource:
+		to, stays := registry.SourceOf(after).(*model.HTTPSource)
+		return from.Cursor != nil && (!stays || to.Cursor == nil || to.Client != from.Client || to.Cursor.Parameter != from.Cursor.Parameter)
+	case *model.PostgresSource:
+		to, stays := registry.SourceOf(after).(*model.PostgresSource)
+		return !stays || to.Slot != from.Slot
+	case *model.FileSource:
+		to, stays := registry.SourceOf(after).(*model.FileSource)
+		return !stays || to.Storage != from.Storage || to.Location != from.Location
+	case *model.KafkaSource:
+		to, stays := registry.SourceOf(after).(*model.KafkaSource)
+		if !stays || !shareTopic(from, to) {
+			return from.ConsumerGroup == nil
+		}
+		return (from.ConsumerGroup == nil) != (to.ConsumerGroup == nil)
+	case *model.EndpointSource, *model.NatsSource, *model.PrometheusSource, *model.PulsarSource, *model.RabbitMQSource, *model.SQSSource,
+		*model.RedisSource, *model.MQTTSource, *model.ZeroMQSource, *model.WebsocketsSource, *model.SyslogSource, *model.ClientSource,
+		*model.JetStreamSource, *model.RedisStreamSource:
+		// The domain keeps no offsets for these sources.
 	}
-	if from, to := sourceOf[model.PostgresSource](before), sourceOf[model.PostgresSource](after); from != nil {
-		return to == nil || to.Slot != from.Slot
-	}
-	if from, to := sourceOf[model.FileSource](before), sourceOf[model.FileSource](after); from != nil {
-		return to == nil || to.Storage != from.Storage || to.Location != from.Location
-	}
-	from, to := sourceOf[model.KafkaSource](before), sourceOf[model.KafkaSource](after)
-	if from == nil || to == nil || !shareTopic(from, to) {
-		return from != nil && from.ConsumerGroup == nil
-	}
-	return (from.ConsumerGroup == nil) != (to.ConsumerGroup == nil)
+	return false
 }
 
 // shareTopic reports whether two sources can read the same topic. Each topic that stays keeps its offsets.
@@ -197,13 +205,6 @@ func shareTopic(a, b *model.KafkaSource) bool {
 		}
 	}
 	return false
-}
-
-func sourceOf[S any](m model.Model) (source *S) {
-	if ingestor, is := m.(*model.Ingestor); is {
-		source, _ = any(ingestor.Source).(*S)
-	}
-	return source
 }
 
 // affected lists the nodes that an entity pause is about: those created, dropped or moved and those

@@ -76,7 +76,7 @@ func (b *batch) VisitCreateModel(s *statement.CreateModel) Outcome {
 	after := b.stored(s.Model)
 	if s.OpenMode {
 		after = model.CloneModel(after)
-		b.closeMode(key, sourceOf(after))
+		b.closeMode(key, SourceOf(after))
 	}
 	b.prefix(key, s.Entity)
 	switch {

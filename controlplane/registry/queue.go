@@ -23,8 +23,8 @@ func queueMode(source model.Source) (*model.AckSequential, **model.QueueParallel
 	}
 }
 
-// sourceOf returns nil for a model that is no ingestor.
-func sourceOf(m model.Model) model.Source {
+// SourceOf returns the source of an ingestor, and nil for a model that is no ingestor.
+func SourceOf(m model.Model) model.Source {
 	if ingestor, is := m.(*model.Ingestor); is {
 		return ingestor.Source
 	}
@@ -39,7 +39,7 @@ func (b *batch) closeMode(key model.Key, source model.Source) {
 	}
 	for _, find := range []func(model.Key) (model.Model, bool){b.models.find, cmp.Or(b.options.Replaced, b.base).Find} {
 		before, _ := find(key)
-		if _, was := queueMode(sourceOf(before)); was != nil {
+		if _, was := queueMode(SourceOf(before)); was != nil {
 			if *was == nil {
 				return
 			}
@@ -51,7 +51,7 @@ func (b *batch) closeMode(key model.Key, source model.Source) {
 
 // HasDefaultMode reports whether a model is an ingestor of a queue with the mode that a new one gets without MODE.
 func HasDefaultMode(m model.Model) bool {
-	mode, parallel := queueMode(sourceOf(m))
+	mode, parallel := queueMode(SourceOf(m))
 	if mode == nil {
 		return false
 	}
@@ -90,7 +90,7 @@ func Whole(s *statement.CreateModel) model.Model {
 		return s.Model
 	}
 	m := model.CloneModel(s.Model)
-	if mode, parallel := queueMode(sourceOf(m)); mode != nil {
+	if mode, parallel := queueMode(SourceOf(m)); mode != nil {
 		*mode, *parallel = grammar.DefaultQueueMode()
 	}
 	return m

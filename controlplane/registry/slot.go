@@ -16,7 +16,7 @@ func (b *batch) sharedSlots(keys []model.Key) {
 	}
 	reported := map[model.Key]bool{}
 	for _, key := range keys {
-		source, is := sourceOf(b.models.get(key)).(*model.PostgresSource)
+		source, is := SourceOf(b.models.get(key)).(*model.PostgresSource)
 		if !is {
 			continue
 		}
@@ -36,7 +36,7 @@ func (b *batch) sharedSlots(keys []model.Key) {
 func (g *Graph) slotReaders(source *model.PostgresSource, of *Graph) (readers []model.Key) {
 	address := of.address(source.Client)
 	for _, m := range g.Models() {
-		other, is := sourceOf(m).(*model.PostgresSource)
+		other, is := SourceOf(m).(*model.PostgresSource)
 		if is && other.Slot == source.Slot && (other.Client == source.Client || address != "" && address == g.address(other.Client)) {
 			readers = append(readers, m.ModelKey())
 		}
@@ -58,7 +58,7 @@ func (g *Graph) address(name string) string {
 // LeftSlot is UnreadSlots for a model whose slot no ingestor reads after a change.
 func LeftSlot(before, after *Graph, key model.Key) []string {
 	m, _ := before.Find(key)
-	if source, is := sourceOf(m).(*model.PostgresSource); !is || len(after.slotReaders(source, before)) > 0 {
+	if source, is := SourceOf(m).(*model.PostgresSource); !is || len(after.slotReaders(source, before)) > 0 {
 		return nil
 	}
 	return UnreadSlots(m)
@@ -67,7 +67,7 @@ func LeftSlot(before, after *Graph, key model.Key) []string {
 // UnreadSlots tells people of each replication slot that stays behind when some models stop.
 func UnreadSlots(models ...model.Model) (lines []string) {
 	for _, m := range models {
-		if source, is := sourceOf(m).(*model.PostgresSource); is {
+		if source, is := SourceOf(m).(*model.PostgresSource); is {
 			lines = append(lines, fmt.Sprintf("the slot '%s' remains in PostgreSQL and retains WAL; if nothing is to read it again, run there: "+
 				"SELECT pg_drop_replication_slot('%[1]s');", source.Slot))
 		}

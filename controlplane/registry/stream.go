@@ -86,6 +86,8 @@ func TableInputs(m model.Model) []model.Input {
 		if m.Latest != nil {
 			return m.Inputs
 		}
+	case *model.Ingestor, *model.Reingestor, *model.Generator, *model.Junction, *model.Deduplicator, *model.Reorderer, *model.Correlator,
+		*model.Inferencer, *model.WASMProcessor, *model.Emitter, *model.LookupJoin:
 	}
 	return nil
 }

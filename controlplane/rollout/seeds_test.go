@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"nervix/generated/model"
 )
 
 // A record is one digit to the base 4 of the sum of its block, so a lost one and a doubled one cannot cancel out.
@@ -28,7 +30,7 @@ func (w *world) stateful() (steps []string) {
 	d, err := w.machine.View().Domain("d")
 	require.NoError(w, err)
 	for _, entry := range d.Record.Nodes {
-		if entry.Key.Kind.IsStateful() {
+		if slices.ContainsFunc(d.Schedule.Models, func(m model.Model) bool { return m.ModelKind() == entry.Key.Kind && model.IsStateful(m) }) {
 			steps = append(steps, entry.Key.Name)
 		}
 	}

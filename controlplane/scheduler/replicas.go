@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"nervix/generated/connector"
 	"nervix/generated/model"
 	"nervix/generated/record"
 )
@@ -14,18 +15,9 @@ func Saves(m model.Model) bool {
 	case *model.Relay:
 		return m.Materialized
 	case *model.Ingestor:
-		switch source := m.Source.(type) {
-		case *model.HTTPSource:
-			return source.Cursor != nil
-		case *model.KafkaSource:
-			return source.ConsumerGroup == nil
-		case *model.PostgresSource, *model.FileSource:
-			return true
-		}
-	case *model.LookupJoin:
-		return false
+		return m.Source != nil && connector.UseSource(m.Source).OwnsOffsets
 	}
-	return m.ModelKind().IsStateful()
+	return model.IsStateful(m)
 }
 
 // WantedReplicas returns how many replicas a state has: as many as are asked for, or as there are other nodes.

@@ -20,7 +20,9 @@ func ReaderOf(m model.Model) (record.GroupReader, bool) {
 			return record.GroupReader{Client: source.Client, Group: source.Consumer, Topic: source.Stream}, true
 		case *model.RedisStreamSource:
 			return record.GroupReader{Client: source.Client, Group: source.Group, Topic: source.Stream}, true
-		default:
+		case *model.EndpointSource, *model.NatsSource, *model.HTTPSource, *model.PrometheusSource, *model.PulsarSource, *model.RabbitMQSource,
+			*model.SQSSource, *model.RedisSource, *model.MQTTSource, *model.ZeroMQSource, *model.WebsocketsSource, *model.SyslogSource,
+			*model.ClientSource, *model.PostgresSource, *model.FileSource:
 		}
 	}
 	return record.GroupReader{}, false

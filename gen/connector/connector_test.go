@@ -14,6 +14,10 @@ func TestFaultsNamePlace(t *testing.T) {
 	for name, test := range map[string]struct{ spec, want string }{
 		"source twice":   {"sources:\n  - {variant: A, name: A, doc: d}\n  - {variant: A, name: A, doc: d}\n", `spec/connector/m.yaml:3:5: source "A" needs a new variant`},
 		"unknown form":   {"sources:\n  - {variant: A, name: A, doc: d, quiesce: [NAP]}\n", `source "A": unknown quiesce form "NAP"`},
+		"fact unstated":  {"facts: [{name: f, doc: d}]\nsources: [{variant: A, name: A, doc: d}]\n", `source "A" must state facts.f`},
+		"unknown fact":   {"sources: [{variant: A, name: A, doc: d, facts: {f: true}}]\n", `source "A": unknown fact "f"`},
+		"place unstated": {"sources: [{variant: A, name: A, doc: d}]\n", `source "A" must state placed`},
+		"no reason":      {"sources: [{variant: A, name: A, doc: d, rewind: {to: START}}]\n", `source "A" must state rewind.reason`},
 		"sink nameless":  {"sinks:\n  - {variant: A, doc: d, codec: REQUIRED, construction: FULL}\n", `sink "A" needs a new variant, a name and a doc`},
 		"client twice":   {"clients: [{type: A}, {type: A}]\n", `client type "A" twice`},
 		"unknown group":  {"clients: [{type: A, groups: [tls]}]\n", `client type "A": unknown group "tls"`},

@@ -13,6 +13,7 @@ import (
 
 // file is one spec file.
 type file struct {
+	Facts   []Fact   `yaml:"facts"`
 	Quiesce []Form   `yaml:"quiesce"`
 	Sources []Source `yaml:"sources"`
 	Sinks   []Sink   `yaml:"sinks"`
@@ -122,15 +123,48 @@ type Source struct {
 	Entities  []string `yaml:"entities"`
 	Instances bool     `yaml:"instances"`
 	Quiesce   []string `yaml:"quiesce"`
-	Durable   string   `yaml:"durable"` // a Go condition on the model m that SUSPEND and the ACK modes need
+	Durable   string   `yaml:"durable"` // a Go condition on the model s that SUSPEND and the ACK modes need
 	Metadata  []Field  `yaml:"metadata"`
-	Codec     bool     `yaml:"codec"`
-	Placed    bool     `yaml:"placed"` // runs on an owner, not on every node
+	Codec     *bool    `yaml:"codec"`
+	Placed    *bool    `yaml:"placed"` // runs on an owner, not on every node
 
-	Endpoint    string `yaml:"endpoint"` // the field that names an endpoint
-	Backlog     bool   `yaml:"backlog"`
-	Caseless    bool   `yaml:"caseless"`     // names of headers match in any capitals
-	OwnsOffsets string `yaml:"owns_offsets"` // a Go condition on the plan p
+	Endpoint string `yaml:"endpoint"` // the field that names an endpoint
+	Backlog  *bool  `yaml:"backlog"`
+	Caseless bool   `yaml:"caseless"` // names of headers match in any capitals
+
+	Rewind Rewind            `yaml:"rewind"`
+	Facts  map[string]string `yaml:"facts"` // Go conditions on s, which is the model or the plan
+}
+
+// Fact is a question that every source must answer.
+type Fact struct {
+	Name string `yaml:"name"`
+	Doc  string `yaml:"doc"` // completes "tells that"
+}
+
+// Rewind is how far a source can go back. Reason and Advice refuse a time where it can only go to the start.
+type Rewind struct {
+	To     string `yaml:"to"`
+	Reason string `yaml:"reason"`
+	Advice string `yaml:"advice"`
+}
+
+// unstated lists what has no default and is missing in the entry of a source.
+func (s *Source) unstated(facts []Fact) (missing []string) {
+	need := func(name string, stated bool) {
+		if !stated {
+			missing = append(missing, name)
+		}
+	}
+	need("backlog", s.Backlog != nil)
+	need("codec", s.Codec != nil)
+	need("placed", s.Placed != nil)
+	need("rewind.to as NOWHERE, START or TIME", slices.Contains([]string{"NOWHERE", "START", "TIME"}, s.Rewind.To))
+	need("rewind.reason and rewind.advice", s.Rewind.To != "START" || s.Rewind.Reason != "" && s.Rewind.Advice != "")
+	for _, fact := range facts {
+		need("facts."+fact.Name, s.Facts[fact.Name] != "")
+	}
+	return missing
 }
 
 // Sink is one variant of model.Sink.
@@ -150,6 +184,7 @@ func (s Sink) Routes() bool {
 
 // catalog is the whole spec.
 type catalog struct {
+	Facts   []Fact
 	Forms   []Form
 	Sources []Source
 	Sinks   []Sink
@@ -178,6 +213,7 @@ func load(root string) (*catalog, error) {
 	var faults []error
 	groups := map[string][]Setting{}
 	for _, f := range files {
+		c.Facts = append(c.Facts, f.Content.Facts...)
 		c.Forms = append(c.Forms, f.Content.Quiesce...)
 		for i, group := range f.Content.Groups {
 			groups[group.Name] = group.Settings
@@ -192,6 +228,14 @@ func load(root string) (*catalog, error) {
 			place := f.At("$.sources[%d]", i)
 			if slices.ContainsFunc(c.Sources, func(known Source) bool { return known.Variant == s.Variant }) || !s.complete() {
 				faults = append(faults, place.Errorf("source %q needs a new variant, a name and a doc", s.Variant))
+			}
+			for _, name := range s.unstated(c.Facts) {
+				faults = append(faults, place.Errorf("source %q must state %s", s.Variant, name))
+			}
+			for name := range s.Facts {
+				if !slices.ContainsFunc(c.Facts, func(known Fact) bool { return known.Name == name }) {
+					faults = append(faults, place.Errorf("source %q: unknown fact %q", s.Variant, name))
+				}
 			}
 			for _, form := range s.Quiesce {
 				if !slices.ContainsFunc(c.Forms, func(known Form) bool { return known.Name == form }) {

@@ -32,6 +32,7 @@ func (s *structDef) methods() []string {
 func (p *pkg) annotate() (faults []error) {
 	for _, def := range p.structs {
 		faults = append(faults, def.checkSamples()...)
+		faults = append(faults, traitFaults(def.at, "struct "+def.Name, def.Is, def.traits())...)
 		if def.Kind != "" {
 			faults = append(faults, p.member("Kind", def.Kind, def.at.Errorf)...)
 			faults = append(faults, p.checkModel(def)...)

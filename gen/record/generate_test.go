@@ -57,6 +57,11 @@ func TestFaults(t *testing.T) {
 			"package: shape\nenums: [{name: Color, doc: c, traits: [{name: Warm, doc: w}], values: [{name: RED}]}]\n",
 			"value RED of Color must list its traits",
 		},
+		"traits of a variant not listed": {
+			"package: shape\nenums: [{name: Color, doc: c, values: [{name: RED}]}]\nstructs: [{name: Leaf, doc: a, fields: []}, {name: Twig, doc: a, is: [], fields: []}]\n" +
+				"unions: [{name: Part, doc: p, traits: [{name: Green, doc: g}], variants: [Leaf, Twig]}]\n",
+			`struct Leaf must list its traits under "is", out of Green`,
+		},
 		"unknown trait": {
 			"package: shape\nenums: [{name: Color, doc: c, values: [{name: RED, is: [Warm]}]}]\n",
 			`value RED of Color: unknown trait "Warm"`,

@@ -62,6 +62,8 @@ type structSpec struct {
 	Fields []fieldSpec `yaml:"fields"`
 	// Kind makes the struct a Model of that kind.
 	Kind string `yaml:"kind"`
+	// Is lists the traits that the struct has as a variant of a union.
+	Is *[]string `yaml:"is"`
 	// Class makes the struct a statement of that class.
 	Class       string `yaml:"class"`
 	NeedsDomain bool   `yaml:"needs_domain"`
@@ -119,9 +121,12 @@ type fieldSpec struct {
 }
 
 type unionSpec struct {
-	Name     string   `yaml:"name"`
-	Doc      string   `yaml:"doc"`
-	Variants []string `yaml:"variants"`
+	Name     string      `yaml:"name"`
+	Doc      string      `yaml:"doc"`
+	Variants []string    `yaml:"variants"`
+	Traits   []traitSpec `yaml:"traits"`
+	// Flags are bool fields that several variants have. A flag is false for a variant without the field.
+	Flags []traitSpec `yaml:"flags"`
 }
 
 // shape tells how a type is laid out.
@@ -288,7 +293,9 @@ func (p *pkg) add(file spec.File[document]) (faults []error) {
 		at := file.At("$.enums[%d].name", i)
 		declare(item.Name, enumShape, at)
 		p.enums = append(p.enums, &enumDef{enumSpec: item, at: at})
-		faults = append(faults, item.traitFaults(at)...)
+		for _, value := range item.Values {
+			faults = append(faults, traitFaults(at, "value "+value.Name+" of "+item.Name, value.Is, item.Traits)...)
+		}
 		if len(item.Values) == 0 {
 			faults = append(faults, at.Errorf("enum %s has no values", item.Name))
 		}

@@ -18,6 +18,7 @@ func emitUnions(p *pkg) *jen.File {
 	file := p.newFile()
 	for _, union := range p.unions {
 		p.emitSealed(file, union.Name, union.Doc, union.variants, union.shared)
+		emitUnionTraits(file, union)
 		if union.ofStatements() {
 			p.emitClasses(file, union)
 			emitCatalogue(file, union)

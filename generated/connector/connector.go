@@ -83,6 +83,15 @@ type Source struct {
 	Placed bool
 	// Instanced tells that INSTANCES is stored.
 	Instanced bool
+	// Rewind is nil for a source that cannot read its records again.
+	Rewind *Rewind
+}
+
+// Rewind is how a source reads its records again.
+type Rewind struct {
+	// ToTime tells that REWIND may name a time. Otherwise Reason and Advice explain the refusal.
+	ToTime         bool
+	Reason, Advice string
 }
 
 // Sink is what one sink offers.
@@ -131,6 +140,16 @@ type SourceUse struct {
 	Mode  model.SourceMode
 	// Durable tells whether SUSPEND and the ACK modes are possible with its other settings.
 	Durable bool
+	// OwnsOffsets tells that the domain stores the positions, so that they need replicas and a place in backups.
+	OwnsOffsets bool
+	// HasPositions tells that a record can have a position that stays the same when the record comes again.
+	HasPositions bool
+	// SeesBacklog tells that the source knows where its log ends, and has caught up only when the records up to there have succeeded.
+	SeesBacklog bool
+	// LosesUnread tells that the system keeps no records while nobody reads, and does not refuse their senders.
+	LosesUnread bool
+	// SenderGroups tells that senders choose the groups of records, which may then be larger than MAX.
+	SenderGroups bool
 }
 
 // SinkUse is a sink as an emitter declares it.
@@ -167,6 +186,7 @@ var (
 		Entities: []statement.Entity{statement.EntityKafkaTopic},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
+		Rewind:   &Rewind{ToTime: true},
 		Metadata: []revision.Field{
 			{Name: "topic", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
 			{Name: "partition", Type: datatype.Type{Kind: datatype.KindI32}, Nullable: false},
@@ -182,6 +202,7 @@ var (
 		Entities: []statement.Entity{statement.EntityPostgresPublication},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
+		Rewind:   &Rewind{Reason: "PostgreSQL keeps no earlier rows", Advice: "leave TO out, and it takes a new snapshot"},
 		Metadata: []revision.Field{
 			{Name: "table", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
 			{Name: "operation", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
@@ -195,6 +216,7 @@ var (
 		Entities: []statement.Entity{statement.EntityFiles},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
+		Rewind:   &Rewind{Reason: "files have no order of time", Advice: "leave TO out, and it reads all files; MATCH or FILTER WHERE can narrow them"},
 		Metadata: []revision.Field{
 			{Name: "path", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
 			{Name: "line", Type: datatype.Type{Kind: datatype.KindI64}, Nullable: false},
@@ -564,360 +586,414 @@ type sources struct{}
 type sinks struct{}
 
 // VisitHTTPSource describes a source.
-func (sources) VisitHTTPSource(m *model.HTTPSource) *SourceUse {
-	use := &SourceUse{Source: &hTTPSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeHTTP})
+func (sources) VisitHTTPSource(s *model.HTTPSource) *SourceUse {
+	use := &SourceUse{
+		Source: &hTTPSource, Durable: true,
+		HasPositions: false, LosesUnread: false, OwnsOffsets: s.Cursor != nil, SeesBacklog: false, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeHTTP})
 	return use
 }
 
 // VisitPrometheusSource describes a source.
-func (sources) VisitPrometheusSource(m *model.PrometheusSource) *SourceUse {
-	use := &SourceUse{Source: &prometheusSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypePrometheus})
+func (sources) VisitPrometheusSource(s *model.PrometheusSource) *SourceUse {
+	use := &SourceUse{
+		Source: &prometheusSource, Durable: true,
+		HasPositions: false, LosesUnread: false, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypePrometheus})
 	return use
 }
 
 // VisitKafkaSource describes a source.
-func (sources) VisitKafkaSource(m *model.KafkaSource) *SourceUse {
-	use := &SourceUse{Source: &kafkaSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeKafka})
-	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: m.Topic})
-	if m.ConsumerGroup != nil {
-		use.Externals = append(use.Externals, External{Path: "consumer_group", Clause: "CONSUMER GROUP", Name: *m.ConsumerGroup})
+func (sources) VisitKafkaSource(s *model.KafkaSource) *SourceUse {
+	use := &SourceUse{
+		Source: &kafkaSource, Durable: true,
+		HasPositions: true, LosesUnread: false, OwnsOffsets: s.ConsumerGroup == nil, SeesBacklog: true, SenderGroups: false,
 	}
-	use.Instances = m.Instances
-	use.Moded, use.Mode = true, m.Mode
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeKafka})
+	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: s.Topic})
+	if s.ConsumerGroup != nil {
+		use.Externals = append(use.Externals, External{Path: "consumer_group", Clause: "CONSUMER GROUP", Name: *s.ConsumerGroup})
+	}
+	use.Instances = s.Instances
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitPostgresSource describes a source.
-func (sources) VisitPostgresSource(m *model.PostgresSource) *SourceUse {
-	use := &SourceUse{Source: &postgresSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypePostgres})
-	use.Externals = append(use.Externals, External{Path: "publication", Clause: "PUBLICATION", Name: m.Publication})
-	use.Externals = append(use.Externals, External{Path: "slot", Clause: "SLOT", Name: m.Slot})
-	use.Moded, use.Mode = true, m.Mode
+func (sources) VisitPostgresSource(s *model.PostgresSource) *SourceUse {
+	use := &SourceUse{
+		Source: &postgresSource, Durable: true,
+		HasPositions: true, LosesUnread: false, OwnsOffsets: true, SeesBacklog: true, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypePostgres})
+	use.Externals = append(use.Externals, External{Path: "publication", Clause: "PUBLICATION", Name: s.Publication})
+	use.Externals = append(use.Externals, External{Path: "slot", Clause: "SLOT", Name: s.Slot})
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitFileSource describes a source.
-func (sources) VisitFileSource(m *model.FileSource) *SourceUse {
-	use := &SourceUse{Source: &fileSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: among(int(m.Storage), model.ClientTypeS3, model.ClientTypeGcs, model.ClientTypeAzureBlob, model.ClientTypeFolder)})
-	use.Moded, use.Mode = true, m.Mode
+func (sources) VisitFileSource(s *model.FileSource) *SourceUse {
+	use := &SourceUse{
+		Source: &fileSource, Durable: true,
+		HasPositions: true, LosesUnread: false, OwnsOffsets: true, SeesBacklog: true, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: among(int(s.Storage), model.ClientTypeS3, model.ClientTypeGcs, model.ClientTypeAzureBlob, model.ClientTypeFolder)})
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitPulsarSource describes a source.
-func (sources) VisitPulsarSource(m *model.PulsarSource) *SourceUse {
-	use := &SourceUse{Source: &pulsarSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypePulsar})
-	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: m.Topic})
-	use.Externals = append(use.Externals, External{Path: "subscription", Clause: "SUBSCRIPTION", Name: m.Subscription})
-	use.Instances = m.Instances
-	use.Moded, use.Mode = true, m.Mode
+func (sources) VisitPulsarSource(s *model.PulsarSource) *SourceUse {
+	use := &SourceUse{
+		Source: &pulsarSource, Durable: true,
+		HasPositions: false, LosesUnread: false, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypePulsar})
+	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: s.Topic})
+	use.Externals = append(use.Externals, External{Path: "subscription", Clause: "SUBSCRIPTION", Name: s.Subscription})
+	use.Instances = s.Instances
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitRabbitMQSource describes a source.
-func (sources) VisitRabbitMQSource(m *model.RabbitMQSource) *SourceUse {
-	use := &SourceUse{Source: &rabbitMQSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeRabbitmq})
-	use.Externals = append(use.Externals, External{Path: "queue", Clause: "QUEUE", Name: m.Queue})
-	use.Instances = m.Instances
-	use.Moded, use.Mode = true, &m.Mode
-	if p := m.Parallel; p != nil {
-		use.Mode = &model.AckParallel{Max: p.Max, BatchTimeout: &p.BatchTimeout, Timeout: m.Mode.Timeout, Retry: m.Mode.Retry}
+func (sources) VisitRabbitMQSource(s *model.RabbitMQSource) *SourceUse {
+	use := &SourceUse{
+		Source: &rabbitMQSource, Durable: true,
+		HasPositions: false, LosesUnread: false, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeRabbitmq})
+	use.Externals = append(use.Externals, External{Path: "queue", Clause: "QUEUE", Name: s.Queue})
+	use.Instances = s.Instances
+	use.Moded, use.Mode = true, &s.Mode
+	if p := s.Parallel; p != nil {
+		use.Mode = &model.AckParallel{Max: p.Max, BatchTimeout: &p.BatchTimeout, Timeout: s.Mode.Timeout, Retry: s.Mode.Retry}
 	}
 	return use
 }
 
 // VisitSQSSource describes a source.
-func (sources) VisitSQSSource(m *model.SQSSource) *SourceUse {
-	use := &SourceUse{Source: &sQSSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeSqs})
-	use.Externals = append(use.Externals, External{Path: "queue", Clause: "QUEUE", Name: m.Queue})
-	use.Instances = m.Instances
-	use.Moded, use.Mode = true, &m.Mode
-	if p := m.Parallel; p != nil {
-		use.Mode = &model.AckParallel{Max: p.Max, BatchTimeout: &p.BatchTimeout, Timeout: m.Mode.Timeout, Retry: m.Mode.Retry}
+func (sources) VisitSQSSource(s *model.SQSSource) *SourceUse {
+	use := &SourceUse{
+		Source: &sQSSource, Durable: true,
+		HasPositions: false, LosesUnread: false, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeSqs})
+	use.Externals = append(use.Externals, External{Path: "queue", Clause: "QUEUE", Name: s.Queue})
+	use.Instances = s.Instances
+	use.Moded, use.Mode = true, &s.Mode
+	if p := s.Parallel; p != nil {
+		use.Mode = &model.AckParallel{Max: p.Max, BatchTimeout: &p.BatchTimeout, Timeout: s.Mode.Timeout, Retry: s.Mode.Retry}
 	}
 	return use
 }
 
 // VisitRedisSource describes a source.
-func (sources) VisitRedisSource(m *model.RedisSource) *SourceUse {
-	use := &SourceUse{Source: &redisSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeRedis})
-	use.Externals = append(use.Externals, External{Path: "channel", Clause: "CHANNEL", Name: m.Channel})
+func (sources) VisitRedisSource(s *model.RedisSource) *SourceUse {
+	use := &SourceUse{
+		Source: &redisSource, Durable: true,
+		HasPositions: false, LosesUnread: true, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeRedis})
+	use.Externals = append(use.Externals, External{Path: "channel", Clause: "CHANNEL", Name: s.Channel})
 	return use
 }
 
 // VisitRedisStreamSource describes a source.
-func (sources) VisitRedisStreamSource(m *model.RedisStreamSource) *SourceUse {
-	use := &SourceUse{Source: &redisStreamSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeRedis})
-	use.Externals = append(use.Externals, External{Path: "stream", Clause: "KEY", Name: m.Stream})
-	use.Externals = append(use.Externals, External{Path: "group", Clause: "GROUP", Name: m.Group})
-	use.Externals = append(use.Externals, External{Path: "field", Clause: "FIELD", Name: m.Field})
-	use.Instances = m.Instances
-	use.Moded, use.Mode = true, m.Mode
+func (sources) VisitRedisStreamSource(s *model.RedisStreamSource) *SourceUse {
+	use := &SourceUse{
+		Source: &redisStreamSource, Durable: true,
+		HasPositions: true, LosesUnread: false, OwnsOffsets: false, SeesBacklog: true, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeRedis})
+	use.Externals = append(use.Externals, External{Path: "stream", Clause: "KEY", Name: s.Stream})
+	use.Externals = append(use.Externals, External{Path: "group", Clause: "GROUP", Name: s.Group})
+	use.Externals = append(use.Externals, External{Path: "field", Clause: "FIELD", Name: s.Field})
+	use.Instances = s.Instances
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitJetStreamSource describes a source.
-func (sources) VisitJetStreamSource(m *model.JetStreamSource) *SourceUse {
-	use := &SourceUse{Source: &jetStreamSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeNats})
-	use.Externals = append(use.Externals, External{Path: "stream", Clause: "STREAM", Name: m.Stream})
-	use.Externals = append(use.Externals, External{Path: "consumer", Clause: "CONSUMER", Name: m.Consumer})
-	if m.Subject != nil {
-		use.Externals = append(use.Externals, External{Path: "subject", Clause: "SUBJECT", Name: *m.Subject})
+func (sources) VisitJetStreamSource(s *model.JetStreamSource) *SourceUse {
+	use := &SourceUse{
+		Source: &jetStreamSource, Durable: true,
+		HasPositions: true, LosesUnread: false, OwnsOffsets: false, SeesBacklog: true, SenderGroups: false,
 	}
-	use.Instances = m.Instances
-	use.Moded, use.Mode = true, m.Mode
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeNats})
+	use.Externals = append(use.Externals, External{Path: "stream", Clause: "STREAM", Name: s.Stream})
+	use.Externals = append(use.Externals, External{Path: "consumer", Clause: "CONSUMER", Name: s.Consumer})
+	if s.Subject != nil {
+		use.Externals = append(use.Externals, External{Path: "subject", Clause: "SUBJECT", Name: *s.Subject})
+	}
+	use.Instances = s.Instances
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitNatsSource describes a source.
-func (sources) VisitNatsSource(m *model.NatsSource) *SourceUse {
-	use := &SourceUse{Source: &natsSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeNats})
-	use.Externals = append(use.Externals, External{Path: "subject", Clause: "SUBJECT", Name: m.Subject})
-	use.Externals = append(use.Externals, External{Path: "queue_group", Clause: "QUEUE GROUP", Name: m.QueueGroup})
-	use.Instances = m.Instances
+func (sources) VisitNatsSource(s *model.NatsSource) *SourceUse {
+	use := &SourceUse{
+		Source: &natsSource, Durable: true,
+		HasPositions: false, LosesUnread: true, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeNats})
+	use.Externals = append(use.Externals, External{Path: "subject", Clause: "SUBJECT", Name: s.Subject})
+	use.Externals = append(use.Externals, External{Path: "queue_group", Clause: "QUEUE GROUP", Name: s.QueueGroup})
+	use.Instances = s.Instances
 	return use
 }
 
 // VisitMQTTSource describes a source.
-func (sources) VisitMQTTSource(m *model.MQTTSource) *SourceUse {
-	use := &SourceUse{Source: &mQTTSource, Durable: m.Persistent && m.QoS == 1}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeMqtt})
-	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: m.Topic})
-	use.Instances = m.Instances
-	use.Moded, use.Mode = true, m.Mode
+func (sources) VisitMQTTSource(s *model.MQTTSource) *SourceUse {
+	use := &SourceUse{
+		Source: &mQTTSource, Durable: s.Persistent && s.QoS == 1,
+		HasPositions: false, LosesUnread: !s.Persistent || s.QoS == 0, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeMqtt})
+	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: s.Topic})
+	use.Instances = s.Instances
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitZeroMQSource describes a source.
-func (sources) VisitZeroMQSource(m *model.ZeroMQSource) *SourceUse {
-	use := &SourceUse{Source: &zeroMQSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeZeromq})
+func (sources) VisitZeroMQSource(s *model.ZeroMQSource) *SourceUse {
+	use := &SourceUse{
+		Source: &zeroMQSource, Durable: true,
+		HasPositions: false, LosesUnread: true, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeZeromq})
 	return use
 }
 
 // VisitEndpointSource describes a source.
-func (sources) VisitEndpointSource(m *model.EndpointSource) *SourceUse {
-	use := &SourceUse{Source: &endpointSource, Durable: true}
+func (sources) VisitEndpointSource(s *model.EndpointSource) *SourceUse {
+	use := &SourceUse{
+		Source: &endpointSource, Durable: true,
+		HasPositions: false, LosesUnread: false, OwnsOffsets: false, SeesBacklog: false, SenderGroups: true,
+	}
 	return use
 }
 
 // VisitWebsocketsSource describes a source.
-func (sources) VisitWebsocketsSource(m *model.WebsocketsSource) *SourceUse {
-	use := &SourceUse{Source: &websocketsSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeWebsockets})
+func (sources) VisitWebsocketsSource(s *model.WebsocketsSource) *SourceUse {
+	use := &SourceUse{
+		Source: &websocketsSource, Durable: true,
+		HasPositions: false, LosesUnread: true, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeWebsockets})
 	return use
 }
 
 // VisitSyslogSource describes a source.
-func (sources) VisitSyslogSource(m *model.SyslogSource) *SourceUse {
-	use := &SourceUse{Source: &syslogSource, Durable: true}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeSyslog})
+func (sources) VisitSyslogSource(s *model.SyslogSource) *SourceUse {
+	use := &SourceUse{
+		Source: &syslogSource, Durable: true,
+		HasPositions: false, LosesUnread: true, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeSyslog})
 	return use
 }
 
 // VisitClientSource describes a source.
-func (sources) VisitClientSource(m *model.ClientSource) *SourceUse {
-	use := &SourceUse{Source: &clientSource, Durable: true}
-	use.Moded, use.Mode = true, m.Mode
+func (sources) VisitClientSource(s *model.ClientSource) *SourceUse {
+	use := &SourceUse{
+		Source: &clientSource, Durable: true,
+		HasPositions: true, LosesUnread: false, OwnsOffsets: false, SeesBacklog: false, SenderGroups: true,
+	}
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitKafkaSink describes a sink.
-func (sinks) VisitKafkaSink(m *model.KafkaSink) *SinkUse {
+func (sinks) VisitKafkaSink(s *model.KafkaSink) *SinkUse {
 	use := &SinkUse{Sink: &kafkaSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeKafka})
-	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: m.Topic})
-	if m.Positions != nil {
-		use.Externals = append(use.Externals, External{Path: "positions", Clause: "EXACTLY ONCE USING TOPIC", Name: *m.Positions})
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeKafka})
+	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: s.Topic})
+	if s.Positions != nil {
+		use.Externals = append(use.Externals, External{Path: "positions", Clause: "EXACTLY ONCE USING TOPIC", Name: *s.Positions})
 	}
-	use.Moded, use.Mode = true, m.Mode
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitPulsarSink describes a sink.
-func (sinks) VisitPulsarSink(m *model.PulsarSink) *SinkUse {
+func (sinks) VisitPulsarSink(s *model.PulsarSink) *SinkUse {
 	use := &SinkUse{Sink: &pulsarSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypePulsar})
-	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: m.Topic})
-	use.Moded, use.Mode = true, m.Mode
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypePulsar})
+	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: s.Topic})
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitRabbitMQSink describes a sink.
-func (sinks) VisitRabbitMQSink(m *model.RabbitMQSink) *SinkUse {
+func (sinks) VisitRabbitMQSink(s *model.RabbitMQSink) *SinkUse {
 	use := &SinkUse{Sink: &rabbitMQSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeRabbitmq})
-	use.Externals = append(use.Externals, External{Path: "queue", Clause: "QUEUE", Name: m.Queue})
-	use.Moded, use.Mode = true, m.Mode
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeRabbitmq})
+	use.Externals = append(use.Externals, External{Path: "queue", Clause: "QUEUE", Name: s.Queue})
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitRedisSink describes a sink.
-func (sinks) VisitRedisSink(m *model.RedisSink) *SinkUse {
+func (sinks) VisitRedisSink(s *model.RedisSink) *SinkUse {
 	use := &SinkUse{Sink: &redisSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeRedis})
-	use.Externals = append(use.Externals, External{Path: "channel", Clause: "CHANNEL", Name: m.Channel})
-	use.Moded, use.Mode = true, &m.Mode
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeRedis})
+	use.Externals = append(use.Externals, External{Path: "channel", Clause: "CHANNEL", Name: s.Channel})
+	use.Moded, use.Mode = true, &s.Mode
 	return use
 }
 
 // VisitRedisStreamSink describes a sink.
-func (sinks) VisitRedisStreamSink(m *model.RedisStreamSink) *SinkUse {
+func (sinks) VisitRedisStreamSink(s *model.RedisStreamSink) *SinkUse {
 	use := &SinkUse{Sink: &redisStreamSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeRedis})
-	use.Externals = append(use.Externals, External{Path: "stream", Clause: "KEY", Name: m.Stream})
-	use.Externals = append(use.Externals, External{Path: "field", Clause: "FIELD", Name: m.Field})
-	use.Moded, use.Mode = true, m.Mode
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeRedis})
+	use.Externals = append(use.Externals, External{Path: "stream", Clause: "KEY", Name: s.Stream})
+	use.Externals = append(use.Externals, External{Path: "field", Clause: "FIELD", Name: s.Field})
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitMQTTSink describes a sink.
-func (sinks) VisitMQTTSink(m *model.MQTTSink) *SinkUse {
+func (sinks) VisitMQTTSink(s *model.MQTTSink) *SinkUse {
 	use := &SinkUse{Sink: &mQTTSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeMqtt})
-	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: m.Topic})
-	use.Moded, use.Mode = true, m.Mode
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeMqtt})
+	use.Externals = append(use.Externals, External{Path: "topic", Clause: "TOPIC", Name: s.Topic})
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitNatsSink describes a sink.
-func (sinks) VisitNatsSink(m *model.NatsSink) *SinkUse {
+func (sinks) VisitNatsSink(s *model.NatsSink) *SinkUse {
 	use := &SinkUse{Sink: &natsSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeNats})
-	use.Externals = append(use.Externals, External{Path: "subject", Clause: "SUBJECT", Name: m.Subject})
-	use.Moded, use.Mode = true, m.Mode
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeNats})
+	use.Externals = append(use.Externals, External{Path: "subject", Clause: "SUBJECT", Name: s.Subject})
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 
 // VisitZeroMQSink describes a sink.
-func (sinks) VisitZeroMQSink(m *model.ZeroMQSink) *SinkUse {
+func (sinks) VisitZeroMQSink(s *model.ZeroMQSink) *SinkUse {
 	use := &SinkUse{Sink: &zeroMQSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeZeromq})
-	use.Moded, use.Mode = true, &m.Mode
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeZeromq})
+	use.Moded, use.Mode = true, &s.Mode
 	return use
 }
 
 // VisitSQSSink describes a sink.
-func (sinks) VisitSQSSink(m *model.SQSSink) *SinkUse {
+func (sinks) VisitSQSSink(s *model.SQSSink) *SinkUse {
 	use := &SinkUse{Sink: &sQSSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeSqs})
-	use.Externals = append(use.Externals, External{Path: "queue", Clause: "QUEUE", Name: m.Queue})
-	use.Retry = &m.Retry
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeSqs})
+	use.Externals = append(use.Externals, External{Path: "queue", Clause: "QUEUE", Name: s.Queue})
+	use.Retry = &s.Retry
 	return use
 }
 
 // VisitSentrySink describes a sink.
-func (sinks) VisitSentrySink(m *model.SentrySink) *SinkUse {
+func (sinks) VisitSentrySink(s *model.SentrySink) *SinkUse {
 	use := &SinkUse{Sink: &sentrySink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeSentry})
-	use.Retry = &m.Retry
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeSentry})
+	use.Retry = &s.Retry
 	return use
 }
 
 // VisitSyslogSink describes a sink.
-func (sinks) VisitSyslogSink(m *model.SyslogSink) *SinkUse {
+func (sinks) VisitSyslogSink(s *model.SyslogSink) *SinkUse {
 	use := &SinkUse{Sink: &syslogSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeSyslog})
-	use.Moded, use.Mode = true, &m.Mode
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeSyslog})
+	use.Moded, use.Mode = true, &s.Mode
 	return use
 }
 
 // VisitClickhouseSink describes a sink.
-func (sinks) VisitClickhouseSink(m *model.ClickhouseSink) *SinkUse {
+func (sinks) VisitClickhouseSink(s *model.ClickhouseSink) *SinkUse {
 	use := &SinkUse{Sink: &clickhouseSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeClickhouse})
-	use.Externals = append(use.Externals, External{Path: "table", Clause: "TABLE", Name: m.Table})
-	use.Retry = &m.Retry
-	use.Columns = m.Values
-	use.MaxBatch = m.MaxBatch
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeClickhouse})
+	use.Externals = append(use.Externals, External{Path: "table", Clause: "TABLE", Name: s.Table})
+	use.Retry = &s.Retry
+	use.Columns = s.Values
+	use.MaxBatch = s.MaxBatch
 	return use
 }
 
 // VisitPostgresSink describes a sink.
-func (sinks) VisitPostgresSink(m *model.PostgresSink) *SinkUse {
+func (sinks) VisitPostgresSink(s *model.PostgresSink) *SinkUse {
 	use := &SinkUse{Sink: &postgresSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypePostgres})
-	use.Externals = append(use.Externals, External{Path: "table", Clause: "TABLE", Name: m.Table})
-	use.Retry = &m.Retry
-	use.Columns = m.Values
-	use.MaxBatch = m.MaxBatch
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypePostgres})
+	use.Externals = append(use.Externals, External{Path: "table", Clause: "TABLE", Name: s.Table})
+	use.Retry = &s.Retry
+	use.Columns = s.Values
+	use.MaxBatch = s.MaxBatch
 	return use
 }
 
 // VisitMySQLSink describes a sink.
-func (sinks) VisitMySQLSink(m *model.MySQLSink) *SinkUse {
+func (sinks) VisitMySQLSink(s *model.MySQLSink) *SinkUse {
 	use := &SinkUse{Sink: &mySQLSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeMysql})
-	use.Externals = append(use.Externals, External{Path: "table", Clause: "TABLE", Name: m.Table})
-	use.Retry = &m.Retry
-	use.Columns = m.Values
-	use.MaxBatch = m.MaxBatch
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeMysql})
+	use.Externals = append(use.Externals, External{Path: "table", Clause: "TABLE", Name: s.Table})
+	use.Retry = &s.Retry
+	use.Columns = s.Values
+	use.MaxBatch = s.MaxBatch
 	return use
 }
 
 // VisitMongoDBSink describes a sink.
-func (sinks) VisitMongoDBSink(m *model.MongoDBSink) *SinkUse {
+func (sinks) VisitMongoDBSink(s *model.MongoDBSink) *SinkUse {
 	use := &SinkUse{Sink: &mongoDBSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeMongodb})
-	use.Externals = append(use.Externals, External{Path: "collection", Clause: "COLLECTION", Name: m.Collection})
-	use.Retry = &m.Retry
-	use.Columns = m.Values
-	use.MaxBatch = m.MaxBatch
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeMongodb})
+	use.Externals = append(use.Externals, External{Path: "collection", Clause: "COLLECTION", Name: s.Collection})
+	use.Retry = &s.Retry
+	use.Columns = s.Values
+	use.MaxBatch = s.MaxBatch
 	return use
 }
 
 // VisitIcebergSink describes a sink.
-func (sinks) VisitIcebergSink(m *model.IcebergSink) *SinkUse {
+func (sinks) VisitIcebergSink(s *model.IcebergSink) *SinkUse {
 	use := &SinkUse{Sink: &icebergSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: among(int(m.Storage), model.ClientTypeS3, model.ClientTypeGcs, model.ClientTypeAzureBlob)})
-	use.Clients = append(use.Clients, Client{Path: "catalog", Clause: "CATALOG", Name: m.Catalog, Type: model.ClientTypeIcebergRest})
-	use.Externals = append(use.Externals, External{Path: "table", Clause: "TABLE", Name: m.Table})
-	use.Externals = append(use.Externals, External{Path: "location", Clause: "LOCATION", Name: m.Location})
-	use.Retry = &m.Retry
-	use.Columns = m.Values
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: among(int(s.Storage), model.ClientTypeS3, model.ClientTypeGcs, model.ClientTypeAzureBlob)})
+	use.Clients = append(use.Clients, Client{Path: "catalog", Clause: "CATALOG", Name: s.Catalog, Type: model.ClientTypeIcebergRest})
+	use.Externals = append(use.Externals, External{Path: "table", Clause: "TABLE", Name: s.Table})
+	use.Externals = append(use.Externals, External{Path: "location", Clause: "LOCATION", Name: s.Location})
+	use.Retry = &s.Retry
+	use.Columns = s.Values
 	return use
 }
 
 // VisitParquetSink describes a sink.
-func (sinks) VisitParquetSink(m *model.ParquetSink) *SinkUse {
+func (sinks) VisitParquetSink(s *model.ParquetSink) *SinkUse {
 	use := &SinkUse{Sink: &parquetSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: among(int(m.Storage), model.ClientTypeS3, model.ClientTypeGcs, model.ClientTypeAzureBlob, model.ClientTypeFolder)})
-	use.Retry = &m.Retry
-	use.Columns = m.Values
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: among(int(s.Storage), model.ClientTypeS3, model.ClientTypeGcs, model.ClientTypeAzureBlob, model.ClientTypeFolder)})
+	use.Retry = &s.Retry
+	use.Columns = s.Values
 	return use
 }
 
 // VisitLinesSink describes a sink.
-func (sinks) VisitLinesSink(m *model.LinesSink) *SinkUse {
+func (sinks) VisitLinesSink(s *model.LinesSink) *SinkUse {
 	use := &SinkUse{Sink: &linesSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: among(int(m.Storage), model.ClientTypeS3, model.ClientTypeGcs, model.ClientTypeAzureBlob, model.ClientTypeFolder)})
-	use.Retry = &m.Retry
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: among(int(s.Storage), model.ClientTypeS3, model.ClientTypeGcs, model.ClientTypeAzureBlob, model.ClientTypeFolder)})
+	use.Retry = &s.Retry
 	return use
 }
 
 // VisitHTTPSink describes a sink.
-func (sinks) VisitHTTPSink(m *model.HTTPSink) *SinkUse {
+func (sinks) VisitHTTPSink(s *model.HTTPSink) *SinkUse {
 	use := &SinkUse{Sink: &hTTPSink}
-	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeHTTP})
-	use.Retry = &m.Retry
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: s.Client, Type: model.ClientTypeHTTP})
+	use.Retry = &s.Retry
 	return use
 }
 
 // VisitClientSink describes a sink.
-func (sinks) VisitClientSink(m *model.ClientSink) *SinkUse {
+func (sinks) VisitClientSink(s *model.ClientSink) *SinkUse {
 	use := &SinkUse{Sink: &clientSink}
-	use.Moded, use.Mode = true, m.Mode
+	use.Moded, use.Mode = true, s.Mode
 	return use
 }
 

@@ -96,8 +96,16 @@ type SourceUse struct {
 	*Source
 	// Client and Endpoint index the tables of the revision; nil when the source has none.
 	Client, Endpoint *uint32
-	// OwnsOffsets tells that the domain stores the positions.
+	// OwnsOffsets tells that the domain stores the positions, so that they need replicas and a place in backups.
 	OwnsOffsets bool
+	// HasPositions tells that a record can have a position that stays the same when the record comes again.
+	HasPositions bool
+	// SeesBacklog tells that the source knows where its log ends, and has caught up only when the records up to there have succeeded.
+	SeesBacklog bool
+	// LosesUnread tells that the system keeps no records while nobody reads, and does not refuse their senders.
+	LosesUnread bool
+	// SenderGroups tells that senders choose the groups of records, which may then be larger than MAX.
+	SenderGroups bool
 }
 
 // SinkUse is a sink as one plan uses it.
@@ -207,8 +215,11 @@ var hTTPSource = Source{
 }
 
 // VisitHTTPSource describes a source.
-func (uses) VisitHTTPSource(p *revision.HTTPSource) SourceUse {
-	return SourceUse{Source: &hTTPSource, Client: &p.Client, OwnsOffsets: p.Cursor != nil}
+func (uses) VisitHTTPSource(s *revision.HTTPSource) SourceUse {
+	return SourceUse{
+		Source: &hTTPSource, Client: &s.Client,
+		HasPositions: false, LosesUnread: false, OwnsOffsets: s.Cursor != nil, SeesBacklog: false, SenderGroups: false,
+	}
 }
 
 var prometheusSource = Source{
@@ -218,8 +229,11 @@ var prometheusSource = Source{
 }
 
 // VisitPrometheusSource describes a source.
-func (uses) VisitPrometheusSource(p *revision.PrometheusSource) SourceUse {
-	return SourceUse{Source: &prometheusSource, Client: &p.Client}
+func (uses) VisitPrometheusSource(s *revision.PrometheusSource) SourceUse {
+	return SourceUse{
+		Source: &prometheusSource, Client: &s.Client,
+		HasPositions: false, LosesUnread: false, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
 }
 
 var kafkaSource = Source{
@@ -229,8 +243,11 @@ var kafkaSource = Source{
 }
 
 // VisitKafkaSource describes a source.
-func (uses) VisitKafkaSource(p *revision.KafkaSource) SourceUse {
-	return SourceUse{Source: &kafkaSource, Client: &p.Client, OwnsOffsets: p.ConsumerGroup == nil}
+func (uses) VisitKafkaSource(s *revision.KafkaSource) SourceUse {
+	return SourceUse{
+		Source: &kafkaSource, Client: &s.Client,
+		HasPositions: true, LosesUnread: false, OwnsOffsets: s.ConsumerGroup == nil, SeesBacklog: true, SenderGroups: false,
+	}
 }
 
 var postgresSource = Source{
@@ -240,8 +257,11 @@ var postgresSource = Source{
 }
 
 // VisitPostgresSource describes a source.
-func (uses) VisitPostgresSource(p *revision.PostgresSource) SourceUse {
-	return SourceUse{Source: &postgresSource, Client: &p.Client, OwnsOffsets: true}
+func (uses) VisitPostgresSource(s *revision.PostgresSource) SourceUse {
+	return SourceUse{
+		Source: &postgresSource, Client: &s.Client,
+		HasPositions: true, LosesUnread: false, OwnsOffsets: true, SeesBacklog: true, SenderGroups: false,
+	}
 }
 
 var fileSource = Source{
@@ -251,8 +271,11 @@ var fileSource = Source{
 }
 
 // VisitFileSource describes a source.
-func (uses) VisitFileSource(p *revision.FileSource) SourceUse {
-	return SourceUse{Source: &fileSource, Client: &p.Client, OwnsOffsets: true}
+func (uses) VisitFileSource(s *revision.FileSource) SourceUse {
+	return SourceUse{
+		Source: &fileSource, Client: &s.Client,
+		HasPositions: true, LosesUnread: false, OwnsOffsets: true, SeesBacklog: true, SenderGroups: false,
+	}
 }
 
 var pulsarSource = Source{
@@ -262,8 +285,11 @@ var pulsarSource = Source{
 }
 
 // VisitPulsarSource describes a source.
-func (uses) VisitPulsarSource(p *revision.PulsarSource) SourceUse {
-	return SourceUse{Source: &pulsarSource, Client: &p.Client}
+func (uses) VisitPulsarSource(s *revision.PulsarSource) SourceUse {
+	return SourceUse{
+		Source: &pulsarSource, Client: &s.Client,
+		HasPositions: false, LosesUnread: false, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
 }
 
 var rabbitMQSource = Source{
@@ -273,8 +299,11 @@ var rabbitMQSource = Source{
 }
 
 // VisitRabbitMQSource describes a source.
-func (uses) VisitRabbitMQSource(p *revision.RabbitMQSource) SourceUse {
-	return SourceUse{Source: &rabbitMQSource, Client: &p.Client}
+func (uses) VisitRabbitMQSource(s *revision.RabbitMQSource) SourceUse {
+	return SourceUse{
+		Source: &rabbitMQSource, Client: &s.Client,
+		HasPositions: false, LosesUnread: false, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
 }
 
 var sQSSource = Source{
@@ -284,8 +313,11 @@ var sQSSource = Source{
 }
 
 // VisitSQSSource describes a source.
-func (uses) VisitSQSSource(p *revision.SQSSource) SourceUse {
-	return SourceUse{Source: &sQSSource, Client: &p.Client}
+func (uses) VisitSQSSource(s *revision.SQSSource) SourceUse {
+	return SourceUse{
+		Source: &sQSSource, Client: &s.Client,
+		HasPositions: false, LosesUnread: false, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
 }
 
 var redisSource = Source{
@@ -295,8 +327,11 @@ var redisSource = Source{
 }
 
 // VisitRedisSource describes a source.
-func (uses) VisitRedisSource(p *revision.RedisSource) SourceUse {
-	return SourceUse{Source: &redisSource, Client: &p.Client}
+func (uses) VisitRedisSource(s *revision.RedisSource) SourceUse {
+	return SourceUse{
+		Source: &redisSource, Client: &s.Client,
+		HasPositions: false, LosesUnread: true, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
 }
 
 var redisStreamSource = Source{
@@ -306,8 +341,11 @@ var redisStreamSource = Source{
 }
 
 // VisitRedisStreamSource describes a source.
-func (uses) VisitRedisStreamSource(p *revision.RedisStreamSource) SourceUse {
-	return SourceUse{Source: &redisStreamSource, Client: &p.Client}
+func (uses) VisitRedisStreamSource(s *revision.RedisStreamSource) SourceUse {
+	return SourceUse{
+		Source: &redisStreamSource, Client: &s.Client,
+		HasPositions: true, LosesUnread: false, OwnsOffsets: false, SeesBacklog: true, SenderGroups: false,
+	}
 }
 
 var jetStreamSource = Source{
@@ -317,8 +355,11 @@ var jetStreamSource = Source{
 }
 
 // VisitJetStreamSource describes a source.
-func (uses) VisitJetStreamSource(p *revision.JetStreamSource) SourceUse {
-	return SourceUse{Source: &jetStreamSource, Client: &p.Client}
+func (uses) VisitJetStreamSource(s *revision.JetStreamSource) SourceUse {
+	return SourceUse{
+		Source: &jetStreamSource, Client: &s.Client,
+		HasPositions: true, LosesUnread: false, OwnsOffsets: false, SeesBacklog: true, SenderGroups: false,
+	}
 }
 
 var natsSource = Source{
@@ -328,8 +369,11 @@ var natsSource = Source{
 }
 
 // VisitNatsSource describes a source.
-func (uses) VisitNatsSource(p *revision.NatsSource) SourceUse {
-	return SourceUse{Source: &natsSource, Client: &p.Client}
+func (uses) VisitNatsSource(s *revision.NatsSource) SourceUse {
+	return SourceUse{
+		Source: &natsSource, Client: &s.Client,
+		HasPositions: false, LosesUnread: true, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
 }
 
 var mQTTSource = Source{
@@ -339,8 +383,11 @@ var mQTTSource = Source{
 }
 
 // VisitMQTTSource describes a source.
-func (uses) VisitMQTTSource(p *revision.MQTTSource) SourceUse {
-	return SourceUse{Source: &mQTTSource, Client: &p.Client}
+func (uses) VisitMQTTSource(s *revision.MQTTSource) SourceUse {
+	return SourceUse{
+		Source: &mQTTSource, Client: &s.Client,
+		HasPositions: false, LosesUnread: !s.Persistent || s.QoS == 0, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
 }
 
 var zeroMQSource = Source{
@@ -350,8 +397,11 @@ var zeroMQSource = Source{
 }
 
 // VisitZeroMQSource describes a source.
-func (uses) VisitZeroMQSource(p *revision.ZeroMQSource) SourceUse {
-	return SourceUse{Source: &zeroMQSource, Client: &p.Client}
+func (uses) VisitZeroMQSource(s *revision.ZeroMQSource) SourceUse {
+	return SourceUse{
+		Source: &zeroMQSource, Client: &s.Client,
+		HasPositions: false, LosesUnread: true, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
 }
 
 var endpointSource = Source{
@@ -361,8 +411,11 @@ var endpointSource = Source{
 }
 
 // VisitEndpointSource describes a source.
-func (uses) VisitEndpointSource(p *revision.EndpointSource) SourceUse {
-	return SourceUse{Source: &endpointSource, Endpoint: &p.Endpoint}
+func (uses) VisitEndpointSource(s *revision.EndpointSource) SourceUse {
+	return SourceUse{
+		Source: &endpointSource, Endpoint: &s.Endpoint,
+		HasPositions: false, LosesUnread: false, OwnsOffsets: false, SeesBacklog: false, SenderGroups: true,
+	}
 }
 
 var websocketsSource = Source{
@@ -372,8 +425,11 @@ var websocketsSource = Source{
 }
 
 // VisitWebsocketsSource describes a source.
-func (uses) VisitWebsocketsSource(p *revision.WebsocketsSource) SourceUse {
-	return SourceUse{Source: &websocketsSource, Client: &p.Client}
+func (uses) VisitWebsocketsSource(s *revision.WebsocketsSource) SourceUse {
+	return SourceUse{
+		Source: &websocketsSource, Client: &s.Client,
+		HasPositions: false, LosesUnread: true, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
 }
 
 var syslogSource = Source{
@@ -383,8 +439,11 @@ var syslogSource = Source{
 }
 
 // VisitSyslogSource describes a source.
-func (uses) VisitSyslogSource(p *revision.SyslogSource) SourceUse {
-	return SourceUse{Source: &syslogSource, Client: &p.Client}
+func (uses) VisitSyslogSource(s *revision.SyslogSource) SourceUse {
+	return SourceUse{
+		Source: &syslogSource, Client: &s.Client,
+		HasPositions: false, LosesUnread: true, OwnsOffsets: false, SeesBacklog: false, SenderGroups: false,
+	}
 }
 
 var clientSource = Source{
@@ -394,146 +453,149 @@ var clientSource = Source{
 }
 
 // VisitClientSource describes a source.
-func (uses) VisitClientSource(p *revision.ClientSource) SourceUse {
-	return SourceUse{Source: &clientSource}
+func (uses) VisitClientSource(s *revision.ClientSource) SourceUse {
+	return SourceUse{
+		Source:       &clientSource,
+		HasPositions: true, LosesUnread: false, OwnsOffsets: false, SeesBacklog: false, SenderGroups: true,
+	}
 }
 
 var kafkaSink = Sink{Name: "KAFKA", Headers: true, Rows: false, Routes: true, Modes: []string{"NO_ACK", "ACK"}}
 
 // VisitKafkaSink describes a sink.
-func (uses) VisitKafkaSink(p *revision.KafkaSink) SinkUse {
-	return SinkUse{Sink: &kafkaSink, Client: &p.Client}
+func (uses) VisitKafkaSink(s *revision.KafkaSink) SinkUse {
+	return SinkUse{Sink: &kafkaSink, Client: &s.Client}
 }
 
 var pulsarSink = Sink{Name: "PULSAR", Headers: true, Rows: false, Modes: []string{"NO_ACK", "ACK"}}
 
 // VisitPulsarSink describes a sink.
-func (uses) VisitPulsarSink(p *revision.PulsarSink) SinkUse {
-	return SinkUse{Sink: &pulsarSink, Client: &p.Client}
+func (uses) VisitPulsarSink(s *revision.PulsarSink) SinkUse {
+	return SinkUse{Sink: &pulsarSink, Client: &s.Client}
 }
 
 var rabbitMQSink = Sink{Name: "RABBITMQ", Headers: true, Rows: false, Routes: true, Modes: []string{"NO_ACK", "ACK"}}
 
 // VisitRabbitMQSink describes a sink.
-func (uses) VisitRabbitMQSink(p *revision.RabbitMQSink) SinkUse {
-	return SinkUse{Sink: &rabbitMQSink, Client: &p.Client}
+func (uses) VisitRabbitMQSink(s *revision.RabbitMQSink) SinkUse {
+	return SinkUse{Sink: &rabbitMQSink, Client: &s.Client}
 }
 
 var redisSink = Sink{Name: "REDIS PUBSUB", Headers: false, Rows: false, Modes: []string{"NO_ACK"}}
 
 // VisitRedisSink describes a sink.
-func (uses) VisitRedisSink(p *revision.RedisSink) SinkUse {
-	return SinkUse{Sink: &redisSink, Client: &p.Client}
+func (uses) VisitRedisSink(s *revision.RedisSink) SinkUse {
+	return SinkUse{Sink: &redisSink, Client: &s.Client}
 }
 
 var redisStreamSink = Sink{Name: "REDIS STREAM", Headers: true, Rows: false, Modes: []string{"NO_ACK", "ACK"}}
 
 // VisitRedisStreamSink describes a sink.
-func (uses) VisitRedisStreamSink(p *revision.RedisStreamSink) SinkUse {
-	return SinkUse{Sink: &redisStreamSink, Client: &p.Client}
+func (uses) VisitRedisStreamSink(s *revision.RedisStreamSink) SinkUse {
+	return SinkUse{Sink: &redisStreamSink, Client: &s.Client}
 }
 
 var mQTTSink = Sink{Name: "MQTT", Headers: false, Rows: false, Routes: true, Modes: []string{"QOS 0", "QOS 1 ACK", "QOS 2 ACK"}}
 
 // VisitMQTTSink describes a sink.
-func (uses) VisitMQTTSink(p *revision.MQTTSink) SinkUse {
-	return SinkUse{Sink: &mQTTSink, Client: &p.Client}
+func (uses) VisitMQTTSink(s *revision.MQTTSink) SinkUse {
+	return SinkUse{Sink: &mQTTSink, Client: &s.Client}
 }
 
 var natsSink = Sink{Name: "NATS", Headers: true, Rows: false, Routes: true, Modes: []string{"NO_ACK", "JETSTREAM ACK"}}
 
 // VisitNatsSink describes a sink.
-func (uses) VisitNatsSink(p *revision.NatsSink) SinkUse {
-	return SinkUse{Sink: &natsSink, Client: &p.Client}
+func (uses) VisitNatsSink(s *revision.NatsSink) SinkUse {
+	return SinkUse{Sink: &natsSink, Client: &s.Client}
 }
 
 var zeroMQSink = Sink{Name: "ZEROMQ", Headers: false, Rows: false, Modes: []string{"NO_ACK"}}
 
 // VisitZeroMQSink describes a sink.
-func (uses) VisitZeroMQSink(p *revision.ZeroMQSink) SinkUse {
-	return SinkUse{Sink: &zeroMQSink, Client: &p.Client}
+func (uses) VisitZeroMQSink(s *revision.ZeroMQSink) SinkUse {
+	return SinkUse{Sink: &zeroMQSink, Client: &s.Client}
 }
 
 var sQSSink = Sink{Name: "SQS", Headers: true, Rows: false, Modes: []string{"SINGLE", "BATCH"}}
 
 // VisitSQSSink describes a sink.
-func (uses) VisitSQSSink(p *revision.SQSSink) SinkUse {
-	return SinkUse{Sink: &sQSSink, Client: &p.Client}
+func (uses) VisitSQSSink(s *revision.SQSSink) SinkUse {
+	return SinkUse{Sink: &sQSSink, Client: &s.Client}
 }
 
 var sentrySink = Sink{Name: "SENTRY", Headers: false, Rows: false, Modes: []string{"ACK"}}
 
 // VisitSentrySink describes a sink.
-func (uses) VisitSentrySink(p *revision.SentrySink) SinkUse {
-	return SinkUse{Sink: &sentrySink, Client: &p.Client}
+func (uses) VisitSentrySink(s *revision.SentrySink) SinkUse {
+	return SinkUse{Sink: &sentrySink, Client: &s.Client}
 }
 
 var syslogSink = Sink{Name: "SYSLOG", Headers: false, Rows: false, Modes: []string{"NO_ACK"}}
 
 // VisitSyslogSink describes a sink.
-func (uses) VisitSyslogSink(p *revision.SyslogSink) SinkUse {
-	return SinkUse{Sink: &syslogSink, Client: &p.Client}
+func (uses) VisitSyslogSink(s *revision.SyslogSink) SinkUse {
+	return SinkUse{Sink: &syslogSink, Client: &s.Client}
 }
 
 var clickhouseSink = Sink{Name: "CLICKHOUSE", Headers: false, Rows: true, Modes: []string{"ACK"}}
 
 // VisitClickhouseSink describes a sink.
-func (uses) VisitClickhouseSink(p *revision.ClickhouseSink) SinkUse {
-	return SinkUse{Sink: &clickhouseSink, Client: &p.Client}
+func (uses) VisitClickhouseSink(s *revision.ClickhouseSink) SinkUse {
+	return SinkUse{Sink: &clickhouseSink, Client: &s.Client}
 }
 
 var postgresSink = Sink{Name: "POSTGRES", Headers: false, Rows: true, Modes: []string{"ACK"}}
 
 // VisitPostgresSink describes a sink.
-func (uses) VisitPostgresSink(p *revision.PostgresSink) SinkUse {
-	return SinkUse{Sink: &postgresSink, Client: &p.Client}
+func (uses) VisitPostgresSink(s *revision.PostgresSink) SinkUse {
+	return SinkUse{Sink: &postgresSink, Client: &s.Client}
 }
 
 var mySQLSink = Sink{Name: "MYSQL", Headers: false, Rows: true, Modes: []string{"ACK"}}
 
 // VisitMySQLSink describes a sink.
-func (uses) VisitMySQLSink(p *revision.MySQLSink) SinkUse {
-	return SinkUse{Sink: &mySQLSink, Client: &p.Client}
+func (uses) VisitMySQLSink(s *revision.MySQLSink) SinkUse {
+	return SinkUse{Sink: &mySQLSink, Client: &s.Client}
 }
 
 var mongoDBSink = Sink{Name: "MONGODB", Headers: false, Rows: true, Modes: []string{"ACK"}}
 
 // VisitMongoDBSink describes a sink.
-func (uses) VisitMongoDBSink(p *revision.MongoDBSink) SinkUse {
-	return SinkUse{Sink: &mongoDBSink, Client: &p.Client}
+func (uses) VisitMongoDBSink(s *revision.MongoDBSink) SinkUse {
+	return SinkUse{Sink: &mongoDBSink, Client: &s.Client}
 }
 
 var icebergSink = Sink{Name: "ICEBERG", Headers: false, Rows: true, Modes: []string{"ACK"}}
 
 // VisitIcebergSink describes a sink.
-func (uses) VisitIcebergSink(p *revision.IcebergSink) SinkUse {
-	return SinkUse{Sink: &icebergSink, Client: &p.Client}
+func (uses) VisitIcebergSink(s *revision.IcebergSink) SinkUse {
+	return SinkUse{Sink: &icebergSink, Client: &s.Client}
 }
 
 var parquetSink = Sink{Name: "PARQUET", Headers: false, Rows: true, Modes: []string{"ACK"}}
 
 // VisitParquetSink describes a sink.
-func (uses) VisitParquetSink(p *revision.ParquetSink) SinkUse {
-	return SinkUse{Sink: &parquetSink, Client: &p.Client}
+func (uses) VisitParquetSink(s *revision.ParquetSink) SinkUse {
+	return SinkUse{Sink: &parquetSink, Client: &s.Client}
 }
 
 var linesSink = Sink{Name: "LINES", Headers: false, Rows: false, Modes: []string{"ACK"}}
 
 // VisitLinesSink describes a sink.
-func (uses) VisitLinesSink(p *revision.LinesSink) SinkUse {
-	return SinkUse{Sink: &linesSink, Client: &p.Client}
+func (uses) VisitLinesSink(s *revision.LinesSink) SinkUse {
+	return SinkUse{Sink: &linesSink, Client: &s.Client}
 }
 
 var hTTPSink = Sink{Name: "HTTP", Headers: true, Rows: false, Modes: []string{"ACK"}}
 
 // VisitHTTPSink describes a sink.
-func (uses) VisitHTTPSink(p *revision.HTTPSink) SinkUse {
-	return SinkUse{Sink: &hTTPSink, Client: &p.Client}
+func (uses) VisitHTTPSink(s *revision.HTTPSink) SinkUse {
+	return SinkUse{Sink: &hTTPSink, Client: &s.Client}
 }
 
 var clientSink = Sink{Name: "CLIENT", Headers: false, Rows: false, Modes: []string{"ACK"}}
 
 // VisitClientSink describes a sink.
-func (uses) VisitClientSink(p *revision.ClientSink) SinkUse {
+func (uses) VisitClientSink(s *revision.ClientSink) SinkUse {
 	return SinkUse{Sink: &clientSink}
 }

@@ -610,20 +610,6 @@ func (v Kind) IsNode() bool {
 	return v.Valid() && kindIsNode[v]
 }
 
-var kindIsStateful = [kindTotal]bool{
-	KindDeduplicator:    true,
-	KindReorderer:       true,
-	KindWindowProcessor: true,
-	KindCorrelator:      true,
-	KindWasmProcessor:   true,
-	KindJoin:            true,
-}
-
-// IsStateful reports whether nodes of the kind keep state that replicas copy.
-func (v Kind) IsStateful() bool {
-	return v.Valid() && kindIsStateful[v]
-}
-
 // ErrorAction: What a node-wide error policy does.
 type ErrorAction uint8
 

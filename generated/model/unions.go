@@ -421,6 +421,65 @@ func VisitModel[R any](value Model, visitor ModelVisitor[R]) R {
 	panic("model: nil Model")
 }
 
+// IsRowWise reports whether a Model is a processor that passes rows on singly, so that each
+// result stems from one row of a relay.
+func IsRowWise(value Model) bool {
+	switch value.(type) {
+	case *Reingestor, *Junction, *Deduplicator, *Reorderer, *Inferencer, *LookupJoin:
+		return true
+	}
+	return false
+}
+
+// IsStateful reports whether a Model is a processor with state that replicas copy. Such a
+// processor gives its results positions of their own.
+func IsStateful(value Model) bool {
+	switch value.(type) {
+	case *Deduplicator, *Reorderer, *WindowProcessor, *Correlator, *WASMProcessor, *Join:
+		return true
+	}
+	return false
+}
+
+// IsWriteAhead reports whether the state of a processor takes rows over, so that their sources do
+// not wait for the steps behind it.
+func IsWriteAhead(value Model) bool {
+	switch value.(type) {
+	case *Reorderer, *WindowProcessor, *Correlator, *WASMProcessor, *Join:
+		return true
+	}
+	return false
+}
+
+// IsDetached reports whether a Model is a step that is declared DETACHED.
+func IsDetached(value Model) bool {
+	switch v := value.(type) {
+	case *Reingestor:
+		return v.Detached
+	case *Junction:
+		return v.Detached
+	case *Deduplicator:
+		return v.Detached
+	case *Reorderer:
+		return v.Detached
+	case *WindowProcessor:
+		return v.Detached
+	case *Correlator:
+		return v.Detached
+	case *Inferencer:
+		return v.Detached
+	case *WASMProcessor:
+		return v.Detached
+	case *Emitter:
+		return v.Detached
+	case *Join:
+		return v.Detached
+	case *LookupJoin:
+		return v.Detached
+	}
+	return false
+}
+
 // TimeoutAction: What happens to a row without partner.
 //
 // It is sealed; its variants are pointers to the structs listed in its visitor.

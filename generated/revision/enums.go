@@ -614,6 +614,19 @@ func ParseNodeKind(name string) (NodeKind, bool) {
 	return 0, false
 }
 
+var nodeKindIsRetaining = [nodeKindTotal]bool{
+	NodeKindReorderer:       true,
+	NodeKindCorrelator:      true,
+	NodeKindWindowProcessor: true,
+	NodeKindJoin:            true,
+}
+
+// IsRetaining reports whether the saved state of the kind retains rows, so that discarding the
+// state deserves a warning.
+func (v NodeKind) IsRetaining() bool {
+	return v.Valid() && nodeKindIsRetaining[v]
+}
+
 // BuildMode: Whether a revision executes (EP-059).
 type BuildMode uint8
 

@@ -1,8 +1,18 @@
 # What ingestors may declare per source. One entry per variant of model.Source.
 #   endpoint      records arrive at the intake listener, through the endpoint in this field
-#   backlog       the connection, and records that the system does not deliver again, pass to the next source
 #   caseless      names of headers match in any capitals
-#   owns_offsets  a Go condition on the plan p under which the domain stores the positions
+# Every source must state the following, because a default would be wrong without anybody noticing:
+#   backlog       the connection, and records that the system does not deliver again, pass to the next source
+#   codec         DECODE USING is required; otherwise it is refused
+#   placed        the source runs on an owner; otherwise it runs on every node
+#   rewind        REWIND goes back to NOWHERE, to any TIME, or only to the START; reason and advice then refuse a time
+#   facts         each fact below: true, false, or a Go condition on s, which must suit both the Model and the plan
+facts:
+  - {name: owns_offsets, doc: "the domain stores the positions, so that they need replicas and a place in backups."}
+  - {name: has_positions, doc: a record can have a position that stays the same when the record comes again.}
+  - {name: sees_backlog, doc: "the source knows where its log ends, and has caught up only when the records up to there have succeeded."}
+  - {name: loses_unread, doc: "the system keeps no records while nobody reads, and does not refuse their senders."}
+  - {name: sender_groups, doc: "senders choose the groups of records, which may then be larger than MAX."}
 quiesce:
   - {name: SUSPEND, form: SUSPEND, doc: The source stops reading; the system keeps what arrives.}
   - {name: REJECT, form: "REJECT RETRY AFTER <duration>", doc: Senders are refused and told when to come back.}
@@ -13,7 +23,6 @@ sources:
   - variant: HTTPSource
     name: HTTP
     backlog: true
-    owns_offsets: "p.Cursor != nil"
     doc: A poll of an HTTP server.
     clients: [{field: Client, type: HTTP}]
     entities: [HTTP_POLL]
@@ -22,6 +31,8 @@ sources:
     caseless: true
     codec: true
     placed: true
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: "s.Cursor != nil", has_positions: false, sees_backlog: false, loses_unread: false, sender_groups: false}
   - variant: PrometheusSource
     name: PROMETHEUS
     backlog: true
@@ -31,9 +42,11 @@ sources:
     quiesce: [SUSPEND, OVERFLOW]
     codec: true
     placed: true
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: false, sees_backlog: false, loses_unread: false, sender_groups: false}
   - variant: KafkaSource
     name: KAFKA
-    owns_offsets: "p.ConsumerGroup == nil"
+    backlog: false
     doc: "Kafka topics, separated by commas. In a name, `*` stands for any characters."
     clients: [{field: Client, type: KAFKA}]
     names: [{field: Topic, clause: TOPIC}, {field: ConsumerGroup, clause: CONSUMER GROUP, optional: true}]
@@ -45,9 +58,11 @@ sources:
     metadata: [{name: topic, type: STRING}, {name: partition, type: I32}, {name: offset, type: I64}, {name: key, type: STRING, nullable: true}, {name: timestamp, type: DATETIME, nullable: true}, {name: tombstone, type: BOOL}, {name: key_base64, type: STRING, nullable: true}]
     codec: true
     placed: true
+    rewind: {to: TIME}
+    facts: {owns_offsets: "s.ConsumerGroup == nil", has_positions: true, sees_backlog: true, loses_unread: false, sender_groups: false}
   - variant: PostgresSource
     name: POSTGRES
-    owns_offsets: "true"
+    backlog: false
     doc: The rows and changes of the tables of a PostgreSQL publication.
     clients: [{field: Client, type: POSTGRES}]
     names: [{field: Publication, clause: PUBLICATION}, {field: Slot, clause: SLOT}]
@@ -57,9 +72,11 @@ sources:
     metadata: [{name: table, type: STRING}, {name: operation, type: STRING}, {name: deleted, type: BOOL}, {name: offset, type: I64}, {name: timestamp, type: DATETIME}]
     codec: true
     placed: true
+    rewind: {to: START, reason: PostgreSQL keeps no earlier rows, advice: "leave TO out, and it takes a new snapshot"}
+    facts: {owns_offsets: true, has_positions: true, sees_backlog: true, loses_unread: false, sender_groups: false}
   - variant: FileSource
     name: FILES
-    owns_offsets: "true"
+    backlog: false
     doc: Whole files in object storage or a folder.
     clients: [{field: Client, by: Storage, types: [S3, GCS, AZURE_BLOB, FOLDER]}]
     entities: [FILES]
@@ -68,6 +85,8 @@ sources:
     metadata: [{name: path, type: STRING}, {name: line, type: I64}]
     codec: true
     placed: true
+    rewind: {to: START, reason: files have no order of time, advice: "leave TO out, and it reads all files; MATCH or FILTER WHERE can narrow them"}
+    facts: {owns_offsets: true, has_positions: true, sees_backlog: true, loses_unread: false, sender_groups: false}
   - variant: PulsarSource
     name: PULSAR
     backlog: true
@@ -81,6 +100,8 @@ sources:
     headers: true
     codec: true
     placed: true
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: false, sees_backlog: false, loses_unread: false, sender_groups: false}
   - variant: RabbitMQSource
     name: RABBITMQ
     backlog: true
@@ -109,6 +130,8 @@ sources:
       - {name: app_id, type: STRING, nullable: true}
     codec: true
     placed: true
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: false, sees_backlog: false, loses_unread: false, sender_groups: false}
   - variant: SQSSource
     name: SQS
     backlog: true
@@ -122,6 +145,8 @@ sources:
     headers: true
     codec: true
     placed: true
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: false, sees_backlog: false, loses_unread: false, sender_groups: false}
   - variant: RedisSource
     name: REDIS PUBSUB
     backlog: true
@@ -133,6 +158,8 @@ sources:
     quiesce: [OVERFLOW, DROP]
     codec: true
     placed: true
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: false, sees_backlog: false, loses_unread: true, sender_groups: false}
   - variant: RedisStreamSource
     name: REDIS STREAM
     backlog: true
@@ -146,6 +173,8 @@ sources:
     headers: true
     codec: true
     placed: true
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: true, sees_backlog: true, loses_unread: false, sender_groups: false}
   - variant: JetStreamSource
     name: NATS JETSTREAM
     backlog: true
@@ -160,6 +189,8 @@ sources:
     metadata: [{name: subject, type: STRING}]
     codec: true
     placed: true
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: true, sees_backlog: true, loses_unread: false, sender_groups: false}
   - variant: NatsSource
     name: NATS
     backlog: true
@@ -174,6 +205,8 @@ sources:
     metadata: [{name: subject, type: STRING}]
     codec: true
     placed: true
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: false, sees_backlog: false, loses_unread: true, sender_groups: false}
   - variant: MQTTSource
     name: MQTT
     backlog: true
@@ -184,10 +217,12 @@ sources:
     instances: true
     mode: {field: Mode, offered: [ACK SEQUENTIAL, ACK PARALLEL, NO_ACK SEQUENTIAL, NO_ACK PARALLEL]}
     quiesce: [SUSPEND, OVERFLOW, DROP]
-    durable: "m.Persistent && m.QoS == 1"
+    durable: "s.Persistent && s.QoS == 1"
     metadata: [{name: topic, type: STRING}]
     codec: true
     placed: true
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: false, sees_backlog: false, loses_unread: "!s.Persistent || s.QoS == 0", sender_groups: false}
   - variant: ZeroMQSource
     name: ZEROMQ
     backlog: true
@@ -198,9 +233,12 @@ sources:
     quiesce: [SUSPEND, OVERFLOW, DROP]
     codec: true
     placed: true
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: false, sees_backlog: false, loses_unread: true, sender_groups: false}
   - variant: EndpointSource
     name: ENDPOINT
     endpoint: Endpoint
+    backlog: false
     doc: Requests or frames of the intake listener.
     entities: [HTTP_ENDPOINT, WEBSOCKETS_ENDPOINT]
     mode: {offered: [NO_ACK SEQUENTIAL, ACK PARALLEL]}
@@ -208,6 +246,9 @@ sources:
     headers: true
     caseless: true
     codec: true
+    placed: false
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: false, sees_backlog: false, loses_unread: false, sender_groups: true}
   - variant: WebsocketsSource
     name: WEBSOCKETS
     backlog: true
@@ -218,6 +259,8 @@ sources:
     quiesce: [OVERFLOW, DROP]
     codec: true
     placed: true
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: false, sees_backlog: false, loses_unread: true, sender_groups: false}
   - variant: SyslogSource
     name: SYSLOG
     backlog: true
@@ -228,10 +271,18 @@ sources:
     quiesce: [SUSPEND, OVERFLOW, DROP]
     metadata: [{name: peer_addr, type: STRING, nullable: true}]
     codec: true
+    placed: false
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false, has_positions: false, sees_backlog: false, loses_unread: true, sender_groups: false}
   - variant: ClientSource
     name: CLIENT
+    backlog: false
     doc: Records that client programs publish.
     entities: [CLIENT]
     mode: {field: Mode, offered: [ACK SEQUENTIAL, ACK PARALLEL], ungrouped: true}
     quiesce: [SUSPEND]
+    codec: false
     placed: true
+    rewind: {to: NOWHERE}
+    # Each producer decides whether its records have positions.
+    facts: {owns_offsets: false, has_positions: true, sees_backlog: false, loses_unread: false, sender_groups: true}

@@ -11,6 +11,7 @@ enums:
 structs:
   - name: Schema
     kind: SCHEMA
+    is: []
     doc: A named list of typed fields.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -25,6 +26,7 @@ structs:
 
   - name: WireJSONSchema
     kind: WIRE_JSON_SCHEMA
+    is: []
     doc: The JSON form of a record.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -41,6 +43,7 @@ structs:
       - {name: Rest, type: bool, doc: Whether it holds the members that no field has as its key.}
   - name: WireCBORSchema
     kind: WIRE_CBOR_SCHEMA
+    is: []
     doc: The CBOR form of a record.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -48,6 +51,7 @@ structs:
       - {name: Fields, type: "[]WireJSONField", min: 1, quiesce: DOMAIN_PAUSE, aspect: definition, distinct: true, doc: At least one field with distinct names.}
   - name: WireAVROSchema
     kind: WIRE_AVRO_SCHEMA
+    is: []
     doc: The AVRO form of a record.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -63,6 +67,7 @@ structs:
 
   - name: Codec
     kind: CODEC
+    is: []
     doc: Binds a wire form to a schema.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -127,6 +132,7 @@ structs:
 
   - name: Client
     kind: CLIENT
+    is: []
     doc: Connection settings.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -140,6 +146,7 @@ structs:
 
   - name: Vhost
     kind: VHOST
+    is: []
     doc: Host names of the intake listener.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -152,6 +159,7 @@ structs:
       - {name: Version, type: u64, bound: Compared, quiesce: DYNAMIC, aspect: TLS version, doc: "The version; 0 is LATEST and is made concrete when the statement is applied."}
   - name: Endpoint
     kind: ENDPOINT
+    is: []
     doc: An exact path on a vhost.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -170,6 +178,7 @@ structs:
 
   - name: SignalingProtocol
     kind: SIGNALING_PROTOCOL
+    is: []
     doc: The handshake of a WebSocket before its data.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -199,6 +208,7 @@ structs:
 
   - name: Branch
     kind: BRANCH
+    is: []
     doc: A key space; its name is its identity.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -211,6 +221,7 @@ structs:
     fields: [{name: Branch, type: string, ref: BRANCH, role: branch, pattern: "(name)?", doc: Empty for UNBRANCHED.}]
   - name: Relay
     kind: RELAY
+    is: []
     doc: A bounded fan-out of batches.
     fields:
       - {name: Name, type: string, key: true, pattern: relay, doc: Name in the domain.}
@@ -221,6 +232,7 @@ structs:
 
   - name: Placement
     kind: PLACEMENT
+    is: []
     doc: Where groups of nodes should run.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -230,6 +242,7 @@ structs:
       - {name: Rank, type: u64, bound: Compared, quiesce: DYNAMIC, aspect: definition, doc: "The lower wins; 0 is unranked and comes last."}
   - name: HashMap
     kind: HASH_MAP
+    is: []
     doc: A lookup table from a resource.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -239,6 +252,7 @@ structs:
       - {name: Codec, type: string, ref: CODEC, role: codec, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Decodes the records.}
   - name: UDF
     kind: UDF
+    is: []
     doc: A user-defined function.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}

@@ -9,7 +9,6 @@ enums:
       A RESOURCE is referred to like a Model but is none: it is content with versions.
     traits:
       - {name: Node, doc: models of the kind are scheduled and execute. The others only configure nodes.}
-      - {name: Stateful, doc: nodes of the kind keep state that replicas copy.}
     values:
       - {name: RESOURCE, text: resource, is: [], doc: Uploaded content with numbered versions.}
       - {name: SCHEMA, text: schema, is: [], doc: Fields of a record.}
@@ -29,15 +28,15 @@ enums:
       - {name: REINGESTOR, text: reingestor, is: [Node], doc: A mover of rows between branches.}
       - {name: GENERATOR, text: generator, is: [Node], doc: A source of rows from state by the clock.}
       - {name: JUNCTION, text: junction, is: [Node], doc: Stateless transforming fan-out.}
-      - {name: DEDUPLICATOR, text: deduplicator, is: [Node, Stateful], doc: Suppression of repeated keys.}
-      - {name: REORDERER, text: reorderer, is: [Node, Stateful], doc: Ordering of rows within a time.}
-      - {name: WINDOW_PROCESSOR, text: window processor, is: [Node, Stateful], doc: Aggregation over windows of rows.}
-      - {name: CORRELATOR, text: correlator, is: [Node, Stateful], doc: Pairing of rows of two sides.}
+      - {name: DEDUPLICATOR, text: deduplicator, is: [Node], doc: Suppression of repeated keys.}
+      - {name: REORDERER, text: reorderer, is: [Node], doc: Ordering of rows within a time.}
+      - {name: WINDOW_PROCESSOR, text: window processor, is: [Node], doc: Aggregation over windows of rows.}
+      - {name: CORRELATOR, text: correlator, is: [Node], doc: Pairing of rows of two sides.}
       - {name: INFERENCER, text: inferencer, is: [Node], doc: A model run over rows.}
-      - {name: WASM_PROCESSOR, text: wasm processor, is: [Node, Stateful], doc: A guest module run over rows.}
+      - {name: WASM_PROCESSOR, text: wasm processor, is: [Node], doc: A guest module run over rows.}
       - {name: EMITTER, text: emitter, is: [Node], doc: A sink.}
       - {name: PLACEMENT, text: placement, is: [], doc: A rule about where nodes run.}
-      - {name: JOIN, text: join, is: [Node, Stateful], doc: Enrichment of the rows of one side with those of another.}
+      - {name: JOIN, text: join, is: [Node], doc: Enrichment of the rows of one side with those of another.}
   - name: ErrorAction
     doc: What a node-wide error policy does.
     values: [{name: IGNORE, doc: Acknowledge and record nothing.}, {name: LOG, doc: Report. A record that fails by its content is acknowledged.}]
@@ -223,4 +222,13 @@ unions:
   - {name: Flush, doc: When a route's buffered rows leave., variants: [FlushImmediate, FlushEach]}
   - {name: MessageError, doc: What happens to a failed row., variants: [IgnoreError, LogError, SendError]}
   - {name: StatePolicy, doc: What happens while a materialized relay has no state., variants: [RequiredSkip, RequiredWait, DefaultState]}
-  - {name: Model, doc: A declared entity of a domain., variants: [Schema, WireJSONSchema, WireCBORSchema, WireAVROSchema, Codec, Client, Vhost, Endpoint, SignalingProtocol, Branch, Relay, HashMap, UDF, Ingestor, Reingestor, Generator, Junction, Deduplicator, Reorderer, WindowProcessor, Correlator, Inferencer, WASMProcessor, Emitter, Placement, Join, LookupJoin]}
+  - name: Model
+    doc: A declared entity of a domain.
+    # These traits do not belong to Kind, because the two Models of the kind JOIN differ in them.
+    traits:
+      - {name: RowWise, doc: "a Model is a processor that passes rows on singly, so that each result stems from one row of a relay."}
+      - {name: Stateful, doc: a Model is a processor with state that replicas copy. Such a processor gives its results positions of their own.}
+      - {name: WriteAhead, doc: "the state of a processor takes rows over, so that their sources do not wait for the steps behind it."}
+    flags:
+      - {name: Detached, doc: a Model is a step that is declared DETACHED.}
+    variants: [Schema, WireJSONSchema, WireCBORSchema, WireAVROSchema, Codec, Client, Vhost, Endpoint, SignalingProtocol, Branch, Relay, HashMap, UDF, Ingestor, Reingestor, Generator, Junction, Deduplicator, Reorderer, WindowProcessor, Correlator, Inferencer, WASMProcessor, Emitter, Placement, Join, LookupJoin]

@@ -3,6 +3,7 @@ package: model
 structs:
   - name: Junction
     kind: JUNCTION
+    is: [RowWise]
     doc: Stateless transforming fan-out.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -23,6 +24,7 @@ structs:
       - {name: As, type: string, pattern: "(name)?", doc: Name of the element; empty for that of the list.}
   - name: Deduplicator
     kind: DEDUPLICATOR
+    is: [RowWise, Stateful]
     doc: Suppresses rows whose key was seen recently.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -37,6 +39,7 @@ structs:
       - {name: Routes, type: "[]Route", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
   - name: Reorderer
     kind: REORDERER
+    is: [RowWise, Stateful, WriteAhead]
     doc: Brings rows into order within a time.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -99,6 +102,7 @@ structs:
       - {name: Ranking, type: "?Ranking", quiesce: DYNAMIC, aspect: route construction, doc: Absent for groups in the order of their first rows.}
   - name: WindowProcessor
     kind: WINDOW_PROCESSOR
+    is: [Stateful, WriteAhead]
     doc: Aggregates over windows of rows.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -132,6 +136,7 @@ structs:
       - {name: Timeout, type: TimeoutAction, quiesce: ENTITY_PAUSE, aspect: timeout route, doc: What happens to a row without partner.}
   - name: Correlator
     kind: CORRELATOR
+    is: [Stateful, WriteAhead]
     doc: Pairs rows of two sides.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -175,6 +180,7 @@ structs:
       - {name: Timing, type: JoinTiming, doc: The times of the sides.}
   - name: Join
     kind: JOIN
+    is: [Stateful, WriteAhead]
     doc: Gives each row of the left side its partners of the right side.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -208,6 +214,7 @@ structs:
       - {name: Parallel, type: u64, bound: Requests, min: 1, doc: Requests in flight.}
   - name: LookupJoin
     kind: JOIN
+    is: [RowWise]
     doc: Gives each row the answer of another system to its key.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -235,6 +242,7 @@ structs:
     fields: [{name: Tensor, type: Tensor, doc: The tensor.}, {name: Value, type: Expression, doc: The value of one row.}]
   - name: Inferencer
     kind: INFERENCER
+    is: [RowWise]
     doc: Runs a model of a resource over rows.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -258,6 +266,7 @@ structs:
       - {name: MessageError, type: MessageError, quiesce: NESTED, aspect: error policy, otherwise: ENTITY_PAUSE, untargeted: DYNAMIC, doc: Policy for failed rows.}
   - name: WASMProcessor
     kind: WASM_PROCESSOR
+    is: [Stateful, WriteAhead]
     doc: Runs a guest module over rows.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}

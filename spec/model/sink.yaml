@@ -141,6 +141,7 @@ structs:
     fields: [{name: MaxMessages, type: u64, bound: ClientBatch, min: 1, max: 65536, doc: Most records of a batch.}, {name: MaxSize, type: ByteSize, doc: Most bytes of a batch.}]
   - name: Emitter
     kind: EMITTER
+    is: []
     doc: A sink.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}

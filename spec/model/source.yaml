@@ -189,6 +189,7 @@ structs:
       - {name: Set, type: "[]Assignment", with: {Scope: BARE}, doc: "Fields of the row; without any, they are taken from the scope error by name."}
   - name: Ingestor
     kind: INGESTOR
+    is: []
     doc: A source with its routes.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -202,6 +203,7 @@ structs:
       - {name: GeneralRoute, type: "?GeneralRoute", when: {GeneralError: [LOG]}, quiesce: ENTITY_PAUSE, aspect: general error, doc: Takes refused records. Failures without a record are logged.}
   - name: Reingestor
     kind: REINGESTOR
+    is: [RowWise]
     doc: Moves rows to other branches.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
@@ -213,6 +215,7 @@ structs:
       - {name: Routes, type: "[]EntryRoute", min: 1, quiesce: ENTITY_PAUSE, aspect: routes, doc: At least one.}
   - name: Generator
     kind: GENERATOR
+    is: []
     doc: Emits rows from materialized state by the clock.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}

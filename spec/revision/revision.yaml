@@ -7,21 +7,23 @@ enums:
     values: [{name: NONE, doc: Not at all.}, {name: GZIP, doc: With gzip.}, {name: SNAPPY, doc: With Snappy.}, {name: ZSTD, doc: With Zstandard.}]
   - name: NodeKind
     doc: Kinds of scheduled nodes.
+    traits:
+      - {name: Retaining, doc: "the saved state of the kind retains rows, so that discarding the state deserves a warning."}
     values:
-      - {name: RELAY, doc: Bounded fan-out.}
-      - {name: INGESTOR, doc: Source.}
-      - {name: JUNCTION, doc: Transforming fan-out.}
-      - {name: DEDUPLICATOR, doc: Suppression of repeated keys.}
-      - {name: REORDERER, doc: Sorting within a bounded time.}
-      - {name: REINGESTOR, doc: Branch boundary.}
-      - {name: CORRELATOR, doc: Pairing of two sides.}
-      - {name: GENERATOR, doc: Rows from materialized state.}
-      - {name: WINDOW_PROCESSOR, doc: Aggregation over windows.}
-      - {name: EMITTER, doc: Sink.}
-      - {name: LOOKUP, doc: "Hash map; it is no part of the graph, and every node holds it."}
-      - {name: WASM_PROCESSOR, doc: A guest module run over rows.}
-      - {name: INFERENCER, doc: A model run over rows.}
-      - {name: JOIN, doc: Rows with their partners of equal keys.}
+      - {name: RELAY, is: [], doc: Bounded fan-out.}
+      - {name: INGESTOR, is: [], doc: Source.}
+      - {name: JUNCTION, is: [], doc: Transforming fan-out.}
+      - {name: DEDUPLICATOR, is: [], doc: Suppression of repeated keys.}
+      - {name: REORDERER, is: [Retaining], doc: Sorting within a bounded time.}
+      - {name: REINGESTOR, is: [], doc: Branch boundary.}
+      - {name: CORRELATOR, is: [Retaining], doc: Pairing of two sides.}
+      - {name: GENERATOR, is: [], doc: Rows from materialized state.}
+      - {name: WINDOW_PROCESSOR, is: [Retaining], doc: Aggregation over windows.}
+      - {name: EMITTER, is: [], doc: Sink.}
+      - {name: LOOKUP, is: [], doc: "Hash map; it is no part of the graph, and every node holds it."}
+      - {name: WASM_PROCESSOR, is: [], doc: A guest module run over rows.}
+      - {name: INFERENCER, is: [], doc: A model run over rows.}
+      - {name: JOIN, is: [Retaining], doc: Rows with their partners of equal keys.}
   - name: BuildMode
     doc: Whether a revision executes (EP-059).
     values: [{name: PASSIVE, doc: Definitions stay inspectable; nothing runs.}, {name: RUNNING, doc: Sources and tasks run.}]

@@ -354,7 +354,7 @@ func measuresTime(graph *revision.ExecutionRevision) bool {
 			if operation.Match != revision.JoinMatchLatest || operation.TTL > 0 {
 				return true
 			}
-		default:
+		case *revision.Deduplicator, *revision.Reorderer, *revision.Correlator, *revision.Generator, *revision.Guest, *revision.Inference:
 			return true
 		}
 	}

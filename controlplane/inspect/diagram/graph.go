@@ -62,10 +62,7 @@ func branchOf(graph *registry.Graph, m *model.Branch) document.Branch {
 }
 
 func partOf(graph *registry.Graph, m model.Model) document.Part {
-	part := document.Part{Key: Key(m.ModelKey()), Uses: uses(graph, m, nil)}
-	within := func(branching model.Branching, detached bool) {
-		part.Branch, part.Detached = branching.Branch, detached
-	}
+	part := document.Part{Key: Key(m.ModelKey()), Uses: uses(graph, m, nil), Detached: model.IsDetached(m)}
 	switch m := m.(type) {
 	case *model.Relay:
 		part.Branch, part.Schema, part.Capacity, part.Materialized = m.Branching.Branch, m.Schema, m.Capacity, m.Materialized
@@ -74,20 +71,20 @@ func partOf(graph *registry.Graph, m model.Model) document.Part {
 		part.Externals = externalsOf(m)
 		part.Endpoint = endpointOf(graph, m.Source)
 	case *model.Emitter:
-		part.Connector, part.Detached = connector.UseSink(m.Sink).Name, m.Detached
+		part.Connector = connector.UseSink(m.Sink).Name
 		part.Externals = externalsOf(m)
 	case *model.Reingestor:
-		part.Detached = m.Detached
+		// Each route has a branch of its own.
 	case *model.Generator:
 		part.Branch = m.Branching.Branch
 	case *model.Junction:
-		within(m.Branching, m.Detached)
+		part.Branch = m.Branching.Branch
 	case *model.Deduplicator:
-		within(m.Branching, m.Detached)
+		part.Branch = m.Branching.Branch
 	case *model.Reorderer:
-		within(m.Branching, m.Detached)
+		part.Branch = m.Branching.Branch
 	case *model.WindowProcessor:
-		within(m.Branching, m.Detached)
+		part.Branch = m.Branching.Branch
 		part.Width = widthOf(m)
 		part.Lateness = latenessOf(m)
 		if m.Emit != nil {
@@ -97,17 +94,17 @@ func partOf(graph *registry.Graph, m model.Model) document.Part {
 			part.LatestBy = m.Latest.Keys
 		}
 	case *model.Join:
-		within(m.Branching, m.Detached)
+		part.Branch = m.Branching.Branch
 		part.Match, _, _ = strings.Cut(grammar.RenderMatch(m.Match), " ")
 	case *model.LookupJoin:
-		within(m.Branching, m.Detached)
+		part.Branch = m.Branching.Branch
 		part.Match = "LOOKUP"
 	case *model.Correlator:
-		within(m.Branching, m.Detached)
+		part.Branch = m.Branching.Branch
 	case *model.Inferencer:
-		within(m.Branching, m.Detached)
+		part.Branch = m.Branching.Branch
 	case *model.WASMProcessor:
-		within(m.Branching, m.Detached)
+		part.Branch = m.Branching.Branch
 	}
 	return part
 }

@@ -35,6 +35,8 @@ func (c *candidate) clauses() clauses {
 		return clauses{branching: &m.Branching}
 	case *model.Generator:
 		return clauses{branching: &m.Branching}
+	case *model.WindowProcessor, *model.Correlator, *model.Inferencer, *model.WASMProcessor, *model.Join, *model.LookupJoin:
+		// These steps have no ALTER.
 	}
 	return clauses{}
 }

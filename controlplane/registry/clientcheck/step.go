@@ -57,6 +57,9 @@ func (c Checker) step(m model.Model) (s step, is bool) {
 	case *model.LookupJoin:
 		clients, s = []catalogue.Client{contract.LookupClient(m.Target)}, model.VisitLookupTarget[step](m.Target, asking(c))
 		s.path = "target."
+	case *model.Reingestor, *model.Generator, *model.Junction, *model.Deduplicator, *model.Reorderer, *model.WindowProcessor, *model.Correlator,
+		*model.Inferencer, *model.WASMProcessor, *model.Join:
+		// These steps use no client.
 	}
 	if s.check == nil || len(clients) == 0 {
 		return s, false

@@ -51,7 +51,9 @@ func (r *resolver) source(m model.Source) *connector.SourceUse {
 		}
 	case *model.FileSource:
 		r.files(m)
-	default:
+	case *model.NatsSource, *model.KafkaSource, *model.PulsarSource, *model.RabbitMQSource, *model.SQSSource, *model.RedisSource,
+		*model.ZeroMQSource, *model.WebsocketsSource, *model.SyslogSource, *model.ClientSource, *model.JetStreamSource, *model.RedisStreamSource:
+		// The spec has all rules of these sources.
 	}
 	return use
 }

@@ -3,6 +3,7 @@ package target
 import (
 	"nervix/controlplane/registry"
 	"nervix/generated/connector"
+	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
@@ -17,23 +18,28 @@ func Rewind(graph *registry.Graph, s *statement.RewindIngestor) error {
 	refuse := func(path, reason, advice string) error {
 		return &failure.InvalidRewind{Ingestor: s.Name, Reason: reason, Advice: advice, Place: failure.AtPath(path)}
 	}
-	switch source := found.(*model.Ingestor).Source.(type) {
-	case *model.KafkaSource:
-		if source.ConsumerGroup != nil {
-			return refuse("name", "its offsets belong to the consumer group '"+*source.ConsumerGroup+"'",
-				"give it OFFSET BY DOMAIN, or a new group and a client with 'auto.offset.reset' = 'earliest'")
-		}
-	case *model.PostgresSource:
-		if s.To != nil {
-			return refuse("to.text", "PostgreSQL keeps no earlier rows", "leave TO out, and it takes a new snapshot")
-		}
-	case *model.FileSource:
-		if s.To != nil {
-			return refuse("to.text", "files have no order of time", "leave TO out, and it reads all files; MATCH or FILTER WHERE can narrow them")
-		}
-	default:
-		return refuse("name", "FROM "+connector.UseSource(source).Name+" cannot read its records again",
-			"have the sender send them again; only POSTGRES, FILES, and KAFKA with OFFSET BY DOMAIN, go back by themselves")
+	source := found.(*model.Ingestor).Source
+	use := connector.UseSource(source)
+	kafka, isKafka := source.(*model.KafkaSource)
+	switch {
+	case use.Rewind == nil:
+		return refuse("name", "FROM "+use.Name+" cannot read its records again",
+			"have the sender send them again; only "+rewinding()+", go back by themselves")
+	case isKafka && kafka.ConsumerGroup != nil:
+		return refuse("name", "its offsets belong to the consumer group '"+*kafka.ConsumerGroup+"'",
+			"give it OFFSET BY DOMAIN, or a new group and a client with 'auto.offset.reset' = 'earliest'")
+	case s.To != nil && !use.Rewind.ToTime:
+		return refuse("to.text", use.Rewind.Reason, use.Rewind.Advice)
 	}
 	return nil
+}
+
+// rewinding names the sources that can read their records again.
+func rewinding() (names string) {
+	for _, source := range connector.Sources() {
+		if source.Rewind != nil && source.Name != driver.Kafka {
+			names += source.Name + ", "
+		}
+	}
+	return names + "and KAFKA with OFFSET BY DOMAIN"
 }

@@ -117,7 +117,8 @@ func (c checking) Check(base, graph *registry.Graph, m model.Model, report *viol
 		if m.Requires == model.CredentialCertificate {
 			c.clients(graph, m, report)
 		}
-	default:
+	case *model.Reingestor, *model.Generator, *model.Junction, *model.Deduplicator, *model.Reorderer, *model.WindowProcessor, *model.Correlator,
+		*model.Join, *model.LookupJoin:
 	}
 }
 

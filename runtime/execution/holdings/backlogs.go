@@ -119,28 +119,26 @@ func subscriptionsOf(r *revision.ExecutionRevision) map[string]subscription {
 		if !is || r.Mode != revision.BuildModeRunning {
 			continue
 		}
-		var s subscription
+		use := driver.UseSource(plan.Source)
+		if !use.LosesUnread {
+			continue
+		}
+		s := subscription{system: use.Name, client: r.Clients[*use.Client].Name}
 		switch source := plan.Source.(type) {
 		case *revision.NatsSource:
 			s.topic, s.group = source.Subject, source.QueueGroup
 		case *revision.RedisSource:
 			s.topic = source.Channel
-		case *revision.WebsocketsSource:
-			s.topic = r.Clients[source.Client].Name
-		case *revision.ZeroMQSource:
-			s.topic = r.Clients[source.Client].Name
-		case *revision.SyslogSource:
-			s.topic = r.Clients[source.Client].Name
+		case *revision.WebsocketsSource, *revision.ZeroMQSource, *revision.SyslogSource:
+			s.topic = s.client
 		case *revision.MQTTSource:
-			if s.topic = source.Topic; source.Persistent && source.QoS > 0 {
-				continue
-			}
+			s.topic = source.Topic
 			s.group = r.Nodes[i].Identity.Name // its client id may come from that, so no other ingestor takes the connection over
-		default:
-			continue
+		case *revision.EndpointSource, *revision.KafkaSource, *revision.HTTPSource, *revision.PrometheusSource, *revision.PulsarSource,
+			*revision.RabbitMQSource, *revision.SQSSource, *revision.ClientSource, *revision.JetStreamSource, *revision.RedisStreamSource,
+			*revision.PostgresSource, *revision.FileSource:
+			// These sources never lose unread records.
 		}
-		use := driver.UseSource(plan.Source)
-		s.system, s.client = use.Name, r.Clients[*use.Client].Name
 		all[r.Nodes[i].Identity.Name] = s
 	}
 	return all

@@ -92,9 +92,9 @@ func (h *Holdings) reviewStore(desired *revision.ExecutionRevision) (blank bool)
 	}
 	places, err := h.config.Store.Places(h.config.Domain)
 	for _, place := range places {
-		for _, kind := range []revision.NodeKind{revision.NodeKindWindowProcessor, revision.NodeKindCorrelator, revision.NodeKindReorderer, revision.NodeKindJoin} {
+		for kind := revision.NodeKind(0); kind.Valid(); kind++ {
 			step := revision.Identity{Kind: kind, Name: place.Name}
-			if PlaceOf(h.config.Domain, step) == place && !slices.ContainsFunc(desired.Nodes, func(n revision.Node) bool { return partition.Step(n.Identity) == partition.Step(step) }) {
+			if kind.IsRetaining() && PlaceOf(h.config.Domain, step) == place && !slices.ContainsFunc(desired.Nodes, func(n revision.Node) bool { return partition.Step(n.Identity) == partition.Step(step) }) {
 				h.warn(step, 0, fmt.Sprintf("it was dropped while node '%s' was away; any rows that it retained there are discarded, and not counted", h.config.Node))
 			}
 		}

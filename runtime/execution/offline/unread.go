@@ -81,6 +81,8 @@ func byProgramsAlone(operation revision.ProcessorOperation) bool {
 		return o.Latest == nil
 	case *revision.Join:
 		return o.MissingRelay == nil
+	case *revision.Deduplicator, *revision.Reorderer, *revision.Reingest, *revision.Correlator, *revision.Generator, *revision.Guest,
+		*revision.Inference, *revision.Lookup:
 	}
 	return false
 }

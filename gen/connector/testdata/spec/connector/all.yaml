@@ -1,3 +1,5 @@
+facts:
+  - {name: owns_offsets, doc: the domain stores the positions.}
 quiesce:
   - {name: SUSPEND, form: SUSPEND, doc: The source stops reading.}
   - {name: DROP, form: DROP, doc: What arrives is lost.}
@@ -5,7 +7,8 @@ sources:
   - variant: MQTTSource
     name: MQTT
     backlog: true
-    owns_offsets: "p.GroupName == nil"
+    facts: {owns_offsets: "s.GroupName == nil"}
+    rewind: {to: START, reason: a topic has no times, advice: leave TO out}
     doc: A topic.
     clients: [{field: Client, type: MQTT}]
     names: [{field: Topic, clause: TOPIC}, {field: GroupName, clause: GROUP, optional: true}]
@@ -13,7 +16,7 @@ sources:
     instances: true
     mode: {field: Mode, offered: [ACK SEQUENTIAL, NO_ACK PARALLEL]}
     quiesce: [SUSPEND, DROP]
-    durable: "m.Persistent"
+    durable: "s.Persistent"
     headers: true
     metadata: [{name: offset, type: I64}, {name: peer, type: STRING, nullable: true}]
     codec: true
@@ -23,6 +26,11 @@ sources:
     doc: Records.
     mode: {field: Mode, parallel: Parallel, offered: [ACK SEQUENTIAL]}
     quiesce: [SUSPEND]
+    backlog: false
+    codec: false
+    placed: false
+    rewind: {to: NOWHERE}
+    facts: {owns_offsets: false}
 sinks:
   - variant: IcebergSink
     name: ICEBERG

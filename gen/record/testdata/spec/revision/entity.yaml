@@ -31,6 +31,7 @@ structs:
     fields: [{name: Road, type: string, ref: ROAD, role: pipe, quiesce: ENTITY_PAUSE, aspect: pipe, doc: Along it.}]
   - name: House
     kind: HOUSE
+    is: [Roofed]
     doc: A house.
     fields:
       - {name: Name, type: string, key: true, doc: Name.}
@@ -39,9 +40,10 @@ structs:
       - {name: Paint, type: shape.Color, quiesce: DYNAMIC, aspect: paint, purges: true, doc: Its color.}
   - name: Road
     kind: ROAD
+    is: []
     doc: A road.
     fields: [{name: Name, type: string, key: true, doc: Name.}, {name: Lanes, type: "[]shape.Leaf", quiesce: DOMAIN_PAUSE, aspect: lanes, doc: Lanes.}]
 unions:
   - {name: Expression, doc: What is written., variants: [Word, Sum]}
   - {name: Heat, doc: A heating., variants: [Gas, District]}
-  - {name: Model, doc: A Model., variants: [House, Road]}
+  - {name: Model, doc: A Model., traits: [{name: Roofed, doc: a Model has a roof.}], variants: [House, Road]}
