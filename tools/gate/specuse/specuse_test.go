@@ -111,20 +111,25 @@ func TestEveryMachineRuns(t *testing.T) {
 	}
 }
 
-// collect reads all handwritten code but its tests.
 func collect(t *testing.T) uses {
 	t.Helper()
 	used := uses{read: map[string]bool{}, measured: map[string]bool{}, failures: map[string]bool{}, machines: map[string]bool{}, selected: map[[2]string]bool{}}
+	eachFile(t, used.add)
+	return used
+}
+
+// eachFile visits all handwritten code but its tests. The folder is relative to the root.
+func eachFile(t *testing.T, visit func(folder string, file *ast.File)) {
+	t.Helper()
 	for _, tree := range product {
 		err := filepath.WalkDir(filepath.Join(root, tree), func(path string, entry fs.DirEntry, err error) error {
 			if err == nil && !entry.IsDir() && strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go") {
-				used.add(filepath.Dir(path), parse(t, path))
+				visit(strings.TrimPrefix(filepath.Dir(path), root+"/"), parse(t, path))
 			}
 			return err
 		})
 		require.NoError(t, err)
 	}
-	return used
 }
 
 func (u *uses) add(folder string, file *ast.File) {
@@ -179,13 +184,20 @@ func owner(e ast.Expr) string {
 	return ""
 }
 
-func imports(file *ast.File, path string) bool {
+func imports(file *ast.File, path string) bool { return importedAs(file, path) != "" }
+
+// importedAs returns the name of a package in a file; it is empty if the file does not import the package.
+func importedAs(file *ast.File, path string) string {
 	for _, spec := range file.Imports {
-		if spec.Path.Value == `"`+path+`"` {
-			return true
+		if spec.Path.Value != `"`+path+`"` {
+			continue
 		}
+		if spec.Name != nil {
+			return spec.Name.Name
+		}
+		return filepath.Base(path)
 	}
-	return false
+	return ""
 }
 
 // fields lists the exported fields of a struct.
@@ -235,9 +247,11 @@ func types(t *testing.T, path string) []*ast.TypeSpec {
 	return list
 }
 
+var positions = token.NewFileSet()
+
 func parse(t *testing.T, path string) *ast.File {
 	t.Helper()
-	file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
+	file, err := parser.ParseFile(positions, path, nil, parser.SkipObjectResolution)
 	require.NoError(t, err)
 	return file
 }
