@@ -7,5 +7,5 @@
 // A row is packed into a cell of its size, and not left in the columns of its batch. So a replaced row frees its memory at
 // once, and the collector has no pointer to follow. Packing and unpacking go column by column.
 //
-// The package runs no program, publishes nothing and knows no task. Its tests lie with those of the join, in package node.
+// The package runs no program, publishes nothing and knows no task.
 package table
