@@ -74,14 +74,24 @@ func tableHint(step *revision.Node) string {
 	if step == nil {
 		return ""
 	}
-	if plan, is := step.Plan.(*revision.Processor); is {
-		join, _ := plan.Operation.(*revision.Join)
-		window, _ := plan.Operation.(*revision.WindowProcessor)
-		if join != nil && join.Match != revision.JoinMatchWithin || window != nil && window.Latest != nil {
-			return "; " + statename.EmptyTable
-		}
+	plan, is := step.Plan.(*revision.Processor)
+	if is && hasTable(plan.Operation) {
+		return "; " + statename.EmptyTable
 	}
 	return ""
+}
+
+// hasTable reports whether an operation keeps the newest row of each key.
+func hasTable(operation revision.ProcessorOperation) bool {
+	switch operation := operation.(type) {
+	case *revision.Join:
+		return operation.Match != revision.JoinMatchWithin
+	case *revision.WindowProcessor:
+		return operation.Latest != nil
+	case *revision.Junction, *revision.Deduplicator, *revision.Reorderer, *revision.Reingest, *revision.Correlator, *revision.Generator,
+		*revision.Guest, *revision.Inference, *revision.Lookup:
+	}
+	return false
 }
 
 // reviewStore reports the state of steps that were dropped while this process did not run. Without their definitions
