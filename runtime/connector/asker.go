@@ -13,15 +13,15 @@ import (
 const (
 	// MaximumAnswer bounds the bytes of the answer for one key.
 	MaximumAnswer = 1 << 20
-	// MaximumAnswers bounds those of all answers that are kept at once.
+	// MaximumAnswers bounds the bytes of all answers that are kept at once.
 	MaximumAnswers = 32 << 20
 )
 
 // Asker is a system that a join asks for the values of keys. It is called by one goroutine at a time.
 type Asker interface {
-	// Ask sets the answers of some rows of the keys, which are distinct and hold no null. Without rows it only connects.
-	// An error tells of an outage, never of one key, and may be a *Postponed. The answers that were set by then stay
-	// valid. Once the answers are Full, it may leave the rest open.
+	// Ask looks up the keys in the given rows, and records each outcome in answers. The keys are distinct and hold no null.
+	// Without rows, Ask only connects. An error means an outage, never the failure of one key, and may be a *Postponed. Answers
+	// that were recorded before the error stay valid. Once answers is Full, Ask may leave the other rows open.
 	Ask(ctx context.Context, keys []arrow.Array, rows []int32, answers *Answers) error
 	// Close releases the connections. It waits no longer than the context.
 	Close(ctx context.Context)
@@ -59,7 +59,7 @@ func (c *AskerConfig) Member(name []byte) (field *revision.WireField, wanted boo
 	return nil, wanted
 }
 
-// Outcome is what is known of a key.
+// Outcome is the result of the lookup of one key.
 type Outcome uint8
 
 // The outcomes.
@@ -73,7 +73,8 @@ const (
 	Failed
 )
 
-// Answers holds the outcomes of keys by their rows. Its memory is reused from batch to batch.
+// Answers holds the outcome of each key, by the number of its row. An Asker records the outcomes, and the join reads them.
+// The memory is reused from batch to batch.
 type Answers struct {
 	rows []answer
 	text []byte
@@ -88,7 +89,7 @@ type answer struct {
 	outcome    Outcome
 }
 
-// Reset opens so many rows.
+// Reset discards all outcomes, and prepares the given number of Open rows. The join calls it for each new set of keys.
 func (a *Answers) Reset(rows int) {
 	if cap(a.text) > MaximumAnswer {
 		a.text = nil
@@ -98,7 +99,8 @@ func (a *Answers) Reset(rows int) {
 	a.text, a.causes, a.full = a.text[:0], nil, false
 }
 
-// Find copies the answer of a row. One that is too large fails it, and one without room leaves it open.
+// Find records a copy of the value that the Asker has found for a row. A value above MaximumAnswer fails the row. A value
+// that would exceed MaximumAnswers leaves the row Open, and makes the answers Full.
 func (a *Answers) Find(row int32, payload []byte) {
 	switch start := len(a.text); {
 	case len(payload) > MaximumAnswer:
@@ -114,7 +116,7 @@ func (a *Answers) Find(row int32, payload []byte) {
 // Miss notes that the system has no value for the key of a row.
 func (a *Answers) Miss(row int32) { a.rows[row] = answer{outcome: Missing} }
 
-// Fail notes why a row gets no answer. The cause must not show its key.
+// Fail records why a row can never get an answer. The cause must not show the key.
 func (a *Answers) Fail(row int32, cause failure.Failure) {
 	a.rows[row] = answer{start: int32(len(a.causes)), outcome: Failed}
 	a.causes = append(a.causes, cause)
@@ -125,19 +127,19 @@ func (a *Answers) TooLarge(row int32) {
 	a.Fail(row, &failure.UnfitAnswer{Reason: "is larger than 1 MiB"})
 }
 
-// Reopen takes the outcome of a row back.
+// Reopen makes a row Open again. An Asker calls it when an outage casts doubt on an outcome that is already recorded.
 func (a *Answers) Reopen(row int32) { a.rows[row] = answer{} }
 
 // Full reports whether an answer has found no room.
 func (a *Answers) Full() bool { return a.full }
 
-// Outcome returns that of a row.
+// Outcome returns the outcome of a row.
 func (a *Answers) Outcome(row int32) Outcome { return a.rows[row].outcome }
 
 // Payload returns the answer of a row that is Found. It is valid until Reset.
 func (a *Answers) Payload(row int32) []byte { return a.text[a.rows[row].start:a.rows[row].end] }
 
-// Cause returns that of a row that has Failed.
+// Cause returns why a row has Failed.
 func (a *Answers) Cause(row int32) failure.Failure { return a.causes[a.rows[row].start] }
 
 // Bytes returns the memory of the answers.

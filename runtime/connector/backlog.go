@@ -9,7 +9,7 @@ import (
 // linkTimeout is how long a link waits for a successor. It takes records that other consumers could have.
 const linkTimeout = time.Minute
 
-// Link is a connection that goes on receiving, within bounds, between a source and its successor.
+// Link is a connection that stays open while a source is replaced by its successor. The link goes on receiving meanwhile, within bounds.
 type Link interface {
 	// Close ends the link within a bounded time and keeps what it received in the backlog.
 	Close()
@@ -25,16 +25,16 @@ const (
 	DropOversize DropReason = "they exceed the largest message of the source"
 )
 
-// Backlog holds the records that a source took from its system and could not admit before it ended, for the
-// source that takes its place. A system that delivers again needs none.
+// Backlog holds the records that a source has taken from its system but could not admit before it ended. The next source of
+// the same ingestor admits them. A source needs no Backlog if its system delivers such records again.
 //
-// It belongs to the running source of its ingestor, and to the execution while there is none.
+// A Backlog belongs to the running source, and to the engine while no source runs.
 type Backlog struct {
 	// Lost is called for records that no source will admit; it may be nil.
 	Lost func(records int)
 	// Dropped is told of records for which a source had no room, and why. It may be nil. Any goroutine may call it.
 	Dropped func(records int, why DropReason)
-	// Continued tells a source that ends now that a successor follows.
+	// Continued is set by the engine before it ends a source that will have a successor.
 	Continued atomic.Bool
 
 	claim  func() Link // nil without a link
@@ -49,22 +49,24 @@ type absence struct {
 	what  string
 }
 
-// Away notes that a connection was lost to a system which keeps nothing. It is safe for concurrent use.
+// Away begins a gap. A source calls it on losing its connection to a system that keeps no records. It is safe for concurrent use.
 func (b *Backlog) Away() {
 	b.away.CompareAndSwap(nil, &absence{time.Now(), "the connection was lost for at least "})
 }
 
-// Unsubscribed is Away for a subscription that was ended on this side, as one is that a successor cannot take over.
+// Unsubscribed begins a gap. A source calls it on ending its own subscription, for instance because the successor cannot
+// take the subscription over. It is safe for concurrent use.
 func (b *Backlog) Unsubscribed() {
 	b.away.CompareAndSwap(nil, &absence{time.Now(), "the time between its last subscription and this one was about "})
 }
 
-// Denied is Away for a subscription that the other side does not allow.
+// Denied begins a gap. A source calls it when the server refuses its subscription. It is safe for concurrent use.
 func (b *Backlog) Denied() {
 	b.away.CompareAndSwap(nil, &absence{time.Now(), "the server denied the subscription for "})
 }
 
-// Back reports the gap since Away, Unsubscribed or Denied, also if that was a predecessor's. It is safe for concurrent use.
+// Back ends the open gap, if there is any, and reports its length to the notices. A source calls it whenever it has
+// subscribed, because a predecessor may have begun the gap. It is safe for concurrent use.
 func (b *Backlog) Back(notices *Notices) {
 	if away := b.away.Swap(nil); away != nil {
 		notices.Gap(0, away.what+time.Since(away.since).Round(time.Millisecond).String()+
@@ -75,7 +77,8 @@ func (b *Backlog) Back(notices *Notices) {
 // Bytes is the size of the records. It is safe for concurrent use.
 func (b *Backlog) Bytes() int64 { return b.bytes.Load() }
 
-// Keep takes over a group of Records with its memory. The group is lost when the backlog holds room bytes already.
+// Keep stores a group of Records for the next source, and takes its memory over. A source calls it as it ends. The group
+// counts as lost if the backlog already holds room bytes.
 func (b *Backlog) Keep(group Payloads, room int64) {
 	if b.Bytes() >= room {
 		b.lose(len(group.Records))
@@ -85,8 +88,8 @@ func (b *Backlog) Keep(group Payloads, room int64) {
 	b.bytes.Add(int64(group.Size()))
 }
 
-// Admit brings the records into the graph in order and waits out holds. With an error the rest stays.
-// A link that the source has not claimed is closed first.
+// Admit brings the stored records into the graph in order, and waits during holds. A source calls it before it admits newer
+// records. After an error the remaining records stay stored. A link that the source has not claimed is closed first.
 func (b *Backlog) Admit(ctx context.Context, admission Admission) error {
 	if link := b.Claim(); link != nil {
 		link.Close()
@@ -101,7 +104,8 @@ func (b *Backlog) Admit(ctx context.Context, admission Admission) error {
 	return nil
 }
 
-// Leave keeps a link for the successor, and closes it when none comes. It is the last call of a source.
+// Leave keeps a link open for the successor, and closes the link if no successor claims it within a minute. A source must
+// not use the backlog after this call.
 func (b *Backlog) Leave(link Link) {
 	closed := make(chan struct{})
 	timer := time.AfterFunc(linkTimeout, func() {
@@ -117,7 +121,7 @@ func (b *Backlog) Leave(link Link) {
 	}
 }
 
-// Claim takes over the link of the predecessor; nil when none is open. It is the first call of a source.
+// Claim returns the link that the predecessor has left, or nil if no link is open. A source calls it before any other method.
 func (b *Backlog) Claim() Link {
 	claim := b.claim
 	if b.claim = nil; claim == nil {
@@ -126,7 +130,7 @@ func (b *Backlog) Claim() Link {
 	return claim()
 }
 
-// Discard closes the link and gives the records up as lost.
+// Discard closes the link, and counts the stored records as lost. The engine calls it when no source will admit them.
 func (b *Backlog) Discard() {
 	if link := b.Claim(); link != nil {
 		link.Close()

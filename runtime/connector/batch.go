@@ -1,12 +1,13 @@
 package connector
 
-// BatchSink is a Sink whose messages are Arrow streams of many rows. Its Publish keeps them and returns at once, so
-// that a slow batch holds up no other; each is reported later, through its Batch. Only Attended is safe for concurrent use.
+// BatchSink is a Sink whose messages are Arrow streams of many rows. Publish keeps the messages and returns at once, so that
+// a slow batch holds up no other batch. The sink reports each outcome later through Batch.Settled. Only Attended is safe for
+// concurrent use.
 type BatchSink interface {
 	Sink
-	// Start is the first call. The predecessor of the emitter has stopped by then.
+	// Start is the first method that the emitter calls. The predecessor of the emitter has stopped by then.
 	Start()
-	// Full reports whether so much waits that the emitter should hold its relays back.
+	// Full reports whether so many batches wait that the emitter should stop reading its relays.
 	Full() bool
 	// Withdraw takes back every batch that is not settled. None of them is reported after the return.
 	Withdraw()
@@ -14,7 +15,7 @@ type BatchSink interface {
 	Attended() bool
 }
 
-// Batch describes the rows of one message. They are of one relay and branch, whose batches keep their order.
+// Batch describes the rows of one message for a BatchSink. The rows belong to one relay and branch, whose batches keep their order.
 type Batch struct {
 	Relay string
 	// Branch is the digest of the key; nil for an unbranched relay.

@@ -11,27 +11,29 @@ import (
 	"nervix/runtime/store/content"
 )
 
-// Unread stands for a secret or a file in a client that is only checked. Whoever would read the file leaves it out.
+// Unread replaces each secret and file name in a client that is only checked. Code that would read such a file must skip it.
 const Unread = "unread-until-start"
 
-// Check judges the settings of a client as the opener would, but reads no file and makes no connection. confirmed
-// tells that the step has an ACK mode. A Check also refuses a setting that cancels that mode; the opener does not,
-// because stored definitions keep running. It fails with failure.ConnectorSetting or failure.ConnectorSettingMissing.
+// Check validates the settings of a client without reading a file or making a connection. The control plane calls it when it
+// validates a statement. confirmed tells that the step has an ACK mode. A Check refuses the settings that the opener
+// refuses, and also a setting that cancels the ACK mode, which the opener accepts so that stored definitions keep running.
+// It fails with failure.ConnectorSetting or failure.ConnectorSettingMissing.
 type Check = func(client *revision.Client, confirmed bool) error
 
-// Checks has the Check of each source and sink that runs, by its name in spec/connector. Those without a client have nil.
+// Checks has the Check of each source and sink, by its name in spec/connector. The Check is nil for a connector without a client.
 type Checks struct {
 	Sources, Sinks map[string]Check
 	// SourceRules and SinkRules have only the systems that demand more of a step.
 	SourceRules, SinkRules map[string]Rules
 }
 
-// Rules judge a step beside the settings of its client. Each may be nil.
+// Rules validate what a step declares beside the settings of its client. Each function may be nil. A reason that they return
+// continues a sentence about the name, as in "must not be empty".
 type Rules struct {
-	// Topic returns why the system never takes a topic or subject, as a predicate; empty when it may.
+	// Topic returns why the system never accepts a topic or subject. The reason is empty for a name that may work.
 	Topic func(name string) string
-	// Name returns why the name behind a keyword, or a Column, never works with an outline of the client, as a predicate;
-	// empty when it may.
+	// Name returns why a name never works with a client. clause is the keyword before the name, or Column. The reason is empty
+	// for a name that may work.
 	Name func(outline *revision.Client, clause, name string) string
 	// Catalog judges the second client of a step.
 	Catalog Check
@@ -39,12 +41,12 @@ type Rules struct {
 	Claim func(outline *revision.Client, step string, instances uint64) Claim
 }
 
-// Column is the clause of the names of VALUES.
+// Column is the clause that Rules.Name gets for the name of a column in VALUES.
 const Column = "a name of VALUES"
 
-// Claim is client ids at one broker.
+// Claim lists the client ids that a step uses at one broker.
 type Claim struct {
-	// Setting gives the ids. Broker is the same for two steps only if their ids are sure to meet.
+	// Setting names the setting that the ids come from. Broker is equal for two steps only if they surely reach the same broker.
 	Setting, Broker string
 	IDs             []string
 }
@@ -54,7 +56,7 @@ func (c Claim) Meets(other Claim) bool {
 	return c.Broker == other.Broker && slices.ContainsFunc(c.IDs, func(id string) bool { return slices.Contains(other.IDs, id) })
 }
 
-// NewChecks lists the checks of a set.
+// NewChecks collects the checks of all sources and sinks.
 func NewChecks(set driver.Set[Check, Check]) Checks {
 	c := Checks{Sources: map[string]Check{}, Sinks: map[string]Check{}}
 	driver.Each(set,
@@ -64,8 +66,9 @@ func NewChecks(set driver.Set[Check, Check]) Checks {
 	return c
 }
 
-// Outline is Instantiate for any machine: Unread stands for each secret and file. It fails with
-// failure.ClientTemplate or failure.SecretUnavailable, where no machine could instantiate the client.
+// Outline returns a copy of a client that can be validated on any machine: its templates are expanded, with Unread in place
+// of each secret and file. It fails with failure.ClientTemplate or failure.SecretUnavailable if no machine could use the
+// client.
 func Outline(client *revision.Client, domain string) (*revision.Client, error) {
 	outline, err := instantiate(client, func(name string) (string, error) {
 		if fault := content.SecretNameFault(name); fault != "" {
@@ -85,7 +88,8 @@ func Outline(client *revision.Client, domain string) (*revision.Client, error) {
 	return outline, nil
 }
 
-// Judge applies a check to an outline. A setting that is all Unread may be right once it is read.
+// Judge runs a check on the outline of a client. It ignores the refusal of a setting whose whole value is Unread, because
+// the real value may be right.
 func Judge(check Check, outline *revision.Client, confirmed bool) error {
 	err := check(outline, confirmed)
 	if refused, is := errors.AsType[*failure.ConnectorSetting](err); is && strings.TrimSpace(SettingsOf(outline).Get(refused.Setting)) == Unread {

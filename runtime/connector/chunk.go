@@ -11,7 +11,7 @@ type Chunk struct {
 	most, successes int
 }
 
-// Of returns how many of some waiting records to send.
+// Of returns how many of the waiting records the sink should put into its next request.
 func (c *Chunk) Of(waiting int) int {
 	if c.most == 0 {
 		return waiting
@@ -19,14 +19,14 @@ func (c *Chunk) Of(waiting int) int {
 	return min(waiting, c.most)
 }
 
-// Failed notes that a request with some records is to be repeated.
+// Failed sets the size to half the records of a request. A sink calls it when the request must be repeated.
 func (c *Chunk) Failed(records int) {
 	if c.successes = 0; records > 1 {
 		c.most = records / 2
 	}
 }
 
-// Succeeded notes that a request with some records was taken. Only a full one tells that more might fit.
+// Succeeded counts a request that the destination has accepted. Only requests of the full size let the size grow.
 func (c *Chunk) Succeeded(records int) {
 	if c.most == 0 || records < c.most {
 		return

@@ -18,7 +18,7 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// Payloads is a group of records as they arrived. Exactly one of Records, Lines and Record is set.
+// Payloads is a group of records that a source passes to Admission.Admit. Exactly one of Records, Lines and Record is set.
 type Payloads struct {
 	// Records holds one record per element.
 	Records [][]byte
@@ -27,17 +27,18 @@ type Payloads struct {
 	// Record holds rows that need no codec, one for each record. Its columns have exactly the types of the ingestor's
 	// schema, and the graph keeps them.
 	Record arrow.RecordBatch
-	// Log has the records from Offset on, as that of a Position has its own; it may be nil.
+	// Log identifies a log in which the records have consecutive offsets from Offset on, so that state downstream recognises a
+	// record that comes again. It may be nil.
 	Log    *ack.Log
 	Offset int64
-	// File is nil unless they come from a file. They then have a Log, and no Positions.
+	// File is nil unless the records come from a file. Such records have a Log, and no Positions.
 	File *FilePart
 	// Positions tells where each of Records lies at its source; nil when the source has no such
 	// positions.
 	Positions []Position
-	// Topics holds the topic or subject of each of Records, where the source has those and no positions.
+	// Topics holds the topic or subject of each of Records, for a source that has topics but no positions.
 	Topics []string
-	// Metadata takes the place of Topics for a source that has more to tell, and was opened with Metadata.
+	// Metadata replaces Topics for a source that has more metadata than a topic, if SourceConfig.Metadata is set.
 	Metadata []*Position
 	// Headers holds the headers of each of Records, or one list that all records share; nil unless
 	// the source was opened with Headers.
@@ -64,17 +65,17 @@ func (p *Payloads) Size() int {
 type Position struct {
 	Topic     string
 	Partition int32
-	// Lane stands for the partition in the Progress of a source with several topics; 0 for others.
+	// Lane is the number that watermark.Source.Lane has given to the partition. It is 0 unless the source reads several topics.
 	Lane   int32
 	Offset int64
-	// Key is nil for a record without one, and Time is zero for one without a timestamp.
+	// Key is nil for a record without a key, and Time is zero for a record without a timestamp.
 	Key  []byte
 	Time time.Time
 	// Tombstone tells that the record deletes its key. The payload of such a record of Kafka is nil.
 	Tombstone bool
-	// Unordered tells that the record is one of many in no order of time, so that no other makes it late.
+	// Unordered tells that the record is part of a set in no order of time, such as a snapshot, so that no other record makes it late.
 	Unordered bool
-	// Log lets state downstream know the record when it comes again; nil if it never does.
+	// Log lets state downstream recognise the record when it comes again. It is nil for a record that never comes again.
 	Log *ack.Log
 	// Properties has further metadata of the source as texts, under the names of spec/connector.
 	Properties []Header
@@ -83,7 +84,8 @@ type Position struct {
 // NoPartition marks a position in a system without partitions. Only its topic is shown to users.
 const NoPartition = -1
 
-// Attempt is one try to bring a group of records through the graph.
+// Attempt is one try to bring a group of records through the graph. A source gets it from Admit, and acknowledges a record
+// to its system only after the record has succeeded. A record is settled once it has succeeded or failed.
 type Attempt interface {
 	// Len is the number of records in the group.
 	Len() int
@@ -92,32 +94,31 @@ type Attempt interface {
 	Wait(ctx context.Context, timeout time.Duration) (bool, error)
 	// Err returns the failure of a settled record; nil means that it may be acknowledged.
 	Err(record int) error
-	// Abandon fails what is still open, before the group is tried again.
+	// Abandon fails the records that are not settled. A source calls it before it tries the group again.
 	Abandon(err error)
 }
 
 // Admission takes records into the graph. It is given to a source by its ingestor.
 type Admission interface {
-	// Admit decodes and enqueues a group. It blocks while the graph exerts backpressure. An error
-	// means that nothing of the group was admitted, except for the first parts of one whose rows swell.
-	// A record that does not decode goes to the
-	// error policy and is no failed record of the attempt. Without acknowledgement the attempt is
-	// nil. While a hold is active the error is a *Held. The payload
-	// memory may be reused after the return.
+	// Admit decodes a group and puts its rows into the graph. It blocks under back pressure. The source may reuse the memory of
+	// the payloads after the return. The attempt is nil in a mode without acknowledgement.
+	//
+	// An error means that no record was admitted, except for the first parts of a group that decodes to so much that it is
+	// admitted in parts. During a hold the error is a *Held. A record that does not decode goes to the error policy, and is no
+	// failed record of the attempt.
 	Admit(ctx context.Context, payloads Payloads) (Attempt, error)
 	// Unready reports why the source cannot deliver at present, with the delay until the next
 	// try; a nil error reports that it delivers again. It shows in DESCRIBE.
 	Unready(err error, backoff time.Duration)
 }
 
-// Source delivers records until its context ends.
+// Source reads the records of an external system for one ingestor.
 type Source interface {
-	// Run blocks. It returns nil when the context ended and everything it started has stopped.
-	// Connection loss is handled inside, with Unready and backoff; an error is one that a retry
-	// cannot cure, and the caller decides about a restart.
+	// Run passes records to the admission until the context ends, and returns nil once all its goroutines have stopped. The
+	// ingestor calls it. Run handles a lost connection itself: it calls Unready, waits and reconnects. It returns only an error
+	// that no retry can cure, and the ingestor then decides about a restart.
 	Run(ctx context.Context, admission Admission) error
-	// Ready is closed once the startup boundary is reached: the listener is bound or the first
-	// connection attempt has ended.
+	// Ready returns a channel that is closed once the listener is bound, or the first attempt to connect has ended.
 	Ready() <-chan struct{}
 }
 
@@ -133,37 +134,40 @@ type SourceConfig struct {
 	Secrets content.Secrets
 	// Host is nil outside a server.
 	Host HostIdentity
-	// Headers and Metadata tell that those of the records are read.
+	// Headers and Metadata tell whether the ingestor reads the headers and the metadata of records. Otherwise the source may omit them.
 	Headers, Metadata bool
-	// Framing is what the codec allows.
+	// Framing tells how the codec lets the source cut a body into records.
 	Framing Framing
 	// Codec lets a source that knows the shape of its records refuse them as a whole; it may be nil.
 	Codec *revision.Codec
-	// Schema is that of the codec's rows. Originals tells that a row may still be refused with its payload, so that no Record will do.
+	// Schema describes the rows of the codec. Originals tells that the ingestor needs the payload of each row in case the row is
+	// refused, so the source must not use Payloads.Record.
 	Schema    *revision.Schema
 	Originals bool
 	// Retained is told how many bytes the system keeps for the source; it may be nil.
 	Retained func(bytes int64)
 	// Signaling is the protocol of the endpoint or the client; nil without one.
 	Signaling *socket.Protocol
-	// Clock is that of the domain and Origin where its sources begin; nil without a START AT.
+	// Clock is the clock of the domain. Origin is where the sources of the domain begin, and is nil without a START AT.
 	Clock  clock.Clock
 	Origin *revision.SourceOrigin
-	// Rewound is the last REWIND INGESTOR; its number is 0 without one. It is due while that of the saved offsets is lower.
+	// Rewound is the last REWIND INGESTOR, and has the number 0 if there was none. The source must go back if its saved offsets
+	// have a lower number.
 	Rewound revision.Rewind
 	// Offsets keeps the positions that belong to the domain.
 	Offsets OffsetStore
-	// Sessions are those of all sources of the domain on this node; nil where nothing is remembered.
+	// Sessions is shared by all sources of the domain on this node. It is nil where nothing is remembered.
 	Sessions *Sessions
 	// Notices takes gaps and warnings; it may be nil.
 	Notices *Notices
-	// Backlog passes from each source of the ingestor to the next; nil where there is only one.
+	// Backlog passes unadmitted records from each source of the ingestor to the next source. It is nil where no source follows.
 	Backlog *Backlog
-	// Progress is told what the source still has to read; it may be nil.
+	// Progress is where the source reports what it still has to read, so that windows and joins wait for those records. It may be nil.
 	Progress *watermark.Source
-	// Limit tells whether outcomes wait for clocks, and hurries them; it may be nil.
+	// Limit tells whether outcomes wait for a flush or commit, and can ask for that early. The source passes it to NewInFlight.
+	// It may be nil.
 	Limit *ack.Limit
-	// Holding counts what the client library holds.
+	// Holding reports the memory of the client library to the memory budget.
 	Holding Holding
 	// Ownership is nil where no other node can take the ingestor over.
 	Ownership Ownership
@@ -171,19 +175,21 @@ type SourceConfig struct {
 	Rewind Rewind
 }
 
-// Ownership is the claim of a node to an ingestor or emitter. After a failover two nodes may run it for a while.
+// Ownership tells a connector whether its node still owns the ingestor or emitter. After a failover two nodes may run the
+// same step for a while.
 type Ownership interface {
-	// ID is the same on every node, and differs from that of any other step, domain or cluster.
+	// ID identifies the step. It is the same on every node, and differs between steps, domains and clusters.
 	ID() string
 	// Confirmed reports whether a majority of the cluster has this node as the owner now.
 	Confirmed(ctx context.Context) bool
 }
 
-// Holding lets the memory budget know what a client library holds, until stop is called: bytes that read gives
-// at any time. It must be quick and safe for concurrent use.
+// Holding adds the memory of a client library to the memory budget, until stop is called. The budget may call read at any
+// time for the number of bytes, so read must be quick and safe for concurrent use.
 type Holding func(read func() int64) (stop func())
 
-// Watch begins to tell. A nil Holding tells nobody.
+// Watch lets the budget count the bytes that read returns. A connector calls it when it has made its client, and calls stop
+// when it closes the client. Watch does nothing on a nil Holding.
 func (h Holding) Watch(read func() int64) (stop func()) {
 	if h == nil {
 		return func() {}
@@ -194,11 +200,11 @@ func (h Holding) Watch(read func() int64) (stop func()) {
 // Header is one header of a record; order and repetition are kept.
 type Header = header.Field
 
-// Message is one encoded record.
+// Message is one record that an emitter passes to Sink.Publish.
 type Message struct {
 	Payload []byte
 	Headers []Header
-	// Attributes is nil unless the emitter writes one of them.
+	// Attributes is nil unless the emitter writes an attribute.
 	Attributes *Attributes
 	// Row stands in for the payload of a sink that takes rows.
 	Row *Row
@@ -208,7 +214,7 @@ type Message struct {
 	Identity Identity
 	// Part stands in for the payload of a sink with COMMIT EACH.
 	Part *Part
-	// Position is that of the row, for a sink with EXACTLY ONCE.
+	// Position is the position of the row, for a sink with EXACTLY ONCE.
 	Position *ack.Position
 }
 
@@ -221,16 +227,16 @@ type Attributes struct {
 	Base64 bool
 	// Tombstone tells that the record has no value, whatever the payload is.
 	Tombstone bool
-	// Method and Path are those of a request.
+	// Method and Path are the method and path of an HTTP request.
 	Method, Path string
-	// Topic takes the place of the sink's own, and Retain lets the broker keep the message for later subscribers.
+	// Topic replaces the declared topic of the sink, and Retain lets the broker keep the message for later subscribers.
 	Topic            string
 	HasTopic, Retain bool
-	// Exchange is that of RabbitMQ, where Topic is the routing key.
+	// Exchange names an exchange of RabbitMQ, where Topic is the routing key.
 	Exchange string
 }
 
-// Sink publishes records to one destination.
+// Sink publishes the records of one emitter to an external system. The emitter encodes the records, and repeats failed messages.
 type Sink interface {
 	// Publish sends the messages in order with at most the configured window unconfirmed, and
 	// returns when each is settled or the connection failed. outcomes[i] is nil for a success, a
@@ -241,18 +247,18 @@ type Sink interface {
 	Close(ctx context.Context) error
 }
 
-// ConnectingSink is a Sink with an external system. Its emitter tries that before it has a record.
+// ConnectingSink is a Sink that can test its connection, so that the emitter shows a wrong address or login before the first record.
 type ConnectingSink interface {
 	Sink
-	// Connect logs in, and looks for the queue, topic or table where that sends no record and creates nothing. A look that
-	// the login has no right to is no failure. It ends at once with the context. It is called only before the first Publish,
-	// and never beside another call.
+	// Connect logs in, and checks that the queue, topic or table exists if that is possible without sending or creating
+	// anything. It does not fail if the login lacks the right for that check, and it returns as soon as the context ends. The
+	// emitter calls it only before the first Publish, and never during another call.
 	Connect(ctx context.Context) error
 }
 
-// LossySink is a Sink whose success may mean no more than a place in a local queue.
+// LossySink is a Sink that may report success for a message that has only reached a local queue.
 type LossySink interface {
-	// Undelivered returns, after Close, how many of its successes the other side never confirmed.
+	// Undelivered returns how many such messages the destination never confirmed. The emitter calls it after Close.
 	Undelivered() uint64
 }
 
@@ -284,11 +290,12 @@ type SinkConfig struct {
 
 // Positions remembers which rows a sink has written. The sink stores them together with the records.
 type Positions interface {
-	// AddAll remembers positions, and appends the indexes of those that are new. A row without one is always new.
+	// AddAll remembers positions, and appends the indexes of the new positions to fresh. A row without a position is always new.
 	AddAll(positions []ack.Position, fresh []int32) []int32
-	// AppendChanges appends what has changed since the last call, or all. It appends nothing if there is nothing.
+	// AppendChanges appends the encoded changes since the last call, or with whole all positions. It appends nothing if there is
+	// nothing to store.
 	AppendChanges(to []byte, whole bool) []byte
-	// Load replaces all positions by a whole form and the changes behind it. It reports whether they are readable.
+	// Load replaces all positions by the saved bytes: one whole encoding, followed by its changes. It reports whether the bytes are readable.
 	Load(saved []byte) bool
 }
 
@@ -306,7 +313,7 @@ func (e *RecordError) Unwrap() error { return e.Cause }
 // failure.Internal: a record is not given up for a defect of the product.
 func (e *RecordError) Final() bool { return !errors.Is(e.Cause, failure.CodeInternal) }
 
-// IsRecordError reports whether an outcome is the failure of one record rather than of the connection.
+// IsRecordError reports whether an outcome is the failure of one record, and not a failure of the connection.
 func IsRecordError(outcome error) bool {
 	_, is := errors.AsType[*RecordError](outcome)
 	return is

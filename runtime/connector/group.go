@@ -14,7 +14,7 @@ const (
 	GroupTime    = 5 * time.Millisecond
 )
 
-// GroupBounds returns how many records a source admits at once, and how long it waits for them after the first.
+// GroupBounds returns the most records that a source admits at once, and how long it waits for more after the first record of a group.
 func GroupBounds(delivery revision.Delivery) (records int, wait time.Duration) {
 	if delivery.Mode == revision.AckModeNoAck {
 		return GroupRecords, GroupTime
@@ -22,8 +22,9 @@ func GroupBounds(delivery revision.Delivery) (records int, wait time.Duration) {
 	return windowSize(delivery), time.Duration(delivery.BatchTimeout)
 }
 
-// Settle returns when every record of an attempt has an outcome. Records that are open after the timeout or at the end of
-// the context have failed. The others keep their outcomes, so a source that ends can still acknowledge what succeeded.
+// Settle waits until every record of an attempt has an outcome. A source calls it after Admit, and then reads Attempt.Err.
+// Records that are still open at the timeout or the end of the context fail. The other records keep their outcomes, so a
+// source that ends can still acknowledge what has succeeded.
 func Settle(ctx context.Context, attempt Attempt, timeout time.Duration) error {
 	if attempt == nil {
 		return &failure.Internal{Detail: "an acknowledged admission gave no attempt"}

@@ -6,15 +6,14 @@ import (
 	"sync/atomic"
 )
 
-// Held is the error of Admit while a hold keeps records out of the graph (an entity or domain
-// pause, or memory pressure). Nothing of the group was admitted. What happens to the group is the
-// source's decision by its quiesce mode; a source that does not know better waits and tries again.
+// Held is the error of Admit during a hold, which is a pause of the ingestor or domain, or a lack of memory. No record of
+// the group was admitted. The source treats the group as its ON QUIESCE says; by default it waits and tries again.
 type Held struct {
 	// Released is closed when the hold ends.
 	Released <-chan struct{}
 	// Lossless tells that the source waits whatever its quiesce mode says, because steps move to another node (CP-337).
 	Lossless bool
-	// Dropped counts the records that the quiesce mode has dropped under it, and Rejected the requests that it has refused.
+	// Dropped counts the records that sources have dropped during this hold, and Rejected the requests that they have refused.
 	Dropped, Rejected atomic.Uint64
 }
 

@@ -44,13 +44,13 @@ func NewHoldback[M any](from Subscriber[M], quiesce revision.Quiesce, instances 
 	return &Holdback[M]{from: from, backlog: backlog, quiesce: quiesce, room: int64(quiesce.MaxBytes / uint64(instances))}
 }
 
-// Add queues a message for the next Admit.
+// Add queues a message for the next Admit. The subscriber calls it for each message that it has received.
 func (h *Holdback[M]) Add(message M, size int) {
 	h.queue, h.sizes = append(h.queue, message), append(h.sizes, size)
 	h.bytes.Add(int64(size))
 }
 
-// Extend is Add for the messages that a function appends to the queue. It spares their copies.
+// Extend queues several messages without copying them: extend appends them directly to the queue, and size measures each new message.
 func (h *Holdback[M]) Extend(extend func(queue []M) []M, size func(*M) int) {
 	h.queue = extend(h.queue)
 	total := 0

@@ -9,7 +9,8 @@ import (
 // EveryHost is the name of a virtual host that takes the requests which no other name takes.
 const EveryHost = "*"
 
-// IsLoopback reports whether a host is this machine. It also holds for the unspecified address: a server that listens on it prints it.
+// IsLoopback reports whether a host is this machine. The unspecified address counts too, because users copy it from servers
+// that listen on it.
 func IsLoopback(host string) bool {
 	if host == "localhost" {
 		return true

@@ -9,14 +9,18 @@ import (
 	"nervix/runtime/ack"
 )
 
-// InFlight are the open attempts of one instance of a source, oldest first. There is one at a time, so that records gather
-// meanwhile, unless the limit defers. They belong to one goroutine, which ends the context of Add and then calls Collect for all.
+// InFlight tracks the attempts that one instance of a source has admitted and not yet acknowledged, oldest first. Usually
+// only one attempt is open, so that the next records gather into a large group. Several are open while outcomes wait for a
+// distant flush or commit.
+//
+// In its loop a source reads up to Room records, admits them, passes the attempt to Add, and calls Collect. To stop, the
+// source ends the context of Add and calls Collect with all. An InFlight belongs to one goroutine.
 type InFlight struct {
-	// Most bounds the open records, where the system does.
+	// Most bounds the open records. A source sets it if its system limits unacknowledged records.
 	Most int
-	// Longest is the age at which an open attempt is hurried; 0 for never.
+	// Longest is the age at which an open attempt asks for an early flush or commit; 0 for never.
 	Longest time.Duration
-	// Ahead lets several attempts be open even if the limit does not defer, for a source whose records need not gather.
+	// Ahead allows several open attempts even if outcomes come quickly, for a source whose records need not gather.
 	Ahead bool
 
 	limit   *ack.Limit
@@ -33,7 +37,7 @@ type openAttempt struct {
 	settled chan struct{}
 }
 
-// NewInFlight returns those of an instance that has admitted nothing.
+// NewInFlight returns an InFlight without attempts. Its arguments come from the SourceConfig.
 func NewInFlight(delivery revision.Delivery, limit *ack.Limit) *InFlight {
 	group, _ := GroupBounds(delivery)
 	return &InFlight{Most: math.MaxInt, limit: limit, group: group, timeout: time.Duration(delivery.AckTimeout)}
@@ -42,7 +46,7 @@ func NewInFlight(delivery revision.Delivery, limit *ack.Limit) *InFlight {
 // Empty reports whether no attempt is open.
 func (f *InFlight) Empty() bool { return len(f.open) == 0 }
 
-// Room returns how many records the next attempt may have.
+// Room returns how many records the next attempt may have. At 0 the source must Collect before it admits more.
 func (f *InFlight) Room() int {
 	switch {
 	case f.Empty():
@@ -54,7 +58,7 @@ func (f *InFlight) Room() int {
 	return max(0, min(f.group, f.Most-f.records))
 }
 
-// Add takes an attempt, which ends as Settle describes.
+// Add tracks an attempt that Admit has returned. Records that are still open at the ACK TIMEOUT or the end of the context fail.
 func (f *InFlight) Add(ctx context.Context, attempt Attempt) {
 	running, end := context.WithCancel(ctx)
 	settled := make(chan struct{})
@@ -69,7 +73,8 @@ func (f *InFlight) Add(ctx context.Context, attempt Attempt) {
 	}()
 }
 
-// Until returns the context of Add so that it also ends when there is something to Collect.
+// Until returns a context that ends with ctx, or when the oldest attempt ends. A source waits for new records under this
+// context, so that it collects outcomes in time. ctx must be the context that Add was given.
 func (f *InFlight) Until(ctx context.Context) context.Context {
 	if f.Empty() {
 		return ctx
@@ -77,8 +82,9 @@ func (f *InFlight) Until(ctx context.Context) context.Context {
 	return f.open[0].running
 }
 
-// Collect tells the outcome of each record of the leading attempts that have ended. Without Room it waits for the oldest.
-// With all, or after a failure, it waits for every one.
+// Collect removes the oldest attempts as far as they have ended, and calls outcome for each of their records in order, with
+// nil for a success. If there is no Room, Collect waits for the oldest attempt. With all, or after a failed record, it waits
+// for every attempt.
 func (f *InFlight) Collect(all bool, outcome func(error)) {
 	for first := true; !f.Empty(); first = false {
 		next := f.open[0]

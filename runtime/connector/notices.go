@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Notice is something that people should know of a connection that works.
+// Notice is a message to the operator about a connection that otherwise works.
 type Notice struct {
 	Kind NoticeKind
 	// Subject is what a warning or a fact is about.
@@ -24,16 +24,16 @@ type NoticeKind uint8
 
 // The kinds of notices.
 const (
-	// NoticeFact is something that the other side has decided.
+	// NoticeFact is something that the external system has decided. It only shows in DESCRIBE.
 	NoticeFact NoticeKind = iota
 	// NoticeWarning is a state in which records can be lost, or a guarantee is weaker than declared.
 	NoticeWarning
-	// NoticeGap tells of records that the system had for a source, and that it will never get; or of those that a LossySink has lost.
+	// NoticeGap tells of records that a source will never get although its system had them, or of records that a LossySink has lost.
 	NoticeGap
 )
 
-// Notices holds those of one source or sink: the facts and warnings that stand, and the last gap. It is safe for
-// concurrent use. A nil Notices tells nobody.
+// Notices holds the current facts and warnings of one source or sink, and its last gap. A connector gets it in its
+// configuration. It is safe for concurrent use, and a nil Notices discards all notices.
 type Notices struct{ board atomic.Pointer[board] }
 
 // board is shared by the Notices of all sources that have used one connection.
@@ -43,7 +43,7 @@ type board struct {
 	standing map[string]Notice // by subject; the last gap has none
 }
 
-// NewNotices returns notices that call tell for each gap and each new warning. It must not block.
+// NewNotices returns a Notices that calls tell for each gap and each new warning. tell must not block.
 func NewNotices(tell func(Notice)) *Notices {
 	n := &Notices{}
 	n.board.Store(&board{tell: tell, standing: map[string]Notice{}})
@@ -55,7 +55,7 @@ func (n *Notices) Gap(records int64, text string) {
 	n.post(Notice{Kind: NoticeGap, Text: text, Records: records})
 }
 
-// Warn sets the warning about a subject. An empty text ends it.
+// Warn sets the warning about a subject. A connector calls it again with an empty text when the cause has gone.
 func (n *Notices) Warn(subject, text string) {
 	n.post(Notice{Kind: NoticeWarning, Subject: subject, Text: text})
 }
@@ -83,7 +83,7 @@ func (n *Notices) post(notice Notice) {
 	}
 }
 
-// List returns the last gap, then what stands in the order of the subjects.
+// List returns the last gap, then the current facts and warnings in the order of their subjects.
 func (n *Notices) List() (list []Notice) {
 	if n == nil {
 		return nil
@@ -97,7 +97,8 @@ func (n *Notices) List() (list []Notice) {
 	return list
 }
 
-// Inherit goes on with the notices of a source whose connection is taken over, and gets what that still posts.
+// Inherit takes over the notices of a predecessor, including those that are posted there later. A source calls it when it
+// takes over the connection of that predecessor.
 func (n *Notices) Inherit(from *Notices) {
 	if n == nil || from == nil {
 		return

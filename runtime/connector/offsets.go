@@ -7,12 +7,13 @@ import (
 	"nervix/generated/message"
 )
 
-// OffsetStore keeps the positions of one source whose domain owns them.
+// OffsetStore keeps the positions of a source that has owns_offsets in spec/connector. The source loads them before it
+// reads, and saves them as its records succeed.
 type OffsetStore interface {
 	// Load returns what was saved last; nil when nothing was. After failure.StateUnavailable a later call may succeed.
 	Load(ctx context.Context) (*checkpoint.Offsets, error)
-	// Save returns when the positions are durable. The record is not changed afterwards. If its Files follow, the save before
-	// it has succeeded, and Load returns the digests of both.
+	// Save returns when the positions are durable. The caller must not change them afterwards. Their Files may continue the
+	// previous save only if that save has succeeded; Load then returns the digests of both saves.
 	Save(ctx context.Context, offsets *checkpoint.Offsets) error
 }
 
@@ -29,17 +30,18 @@ type Assignment struct {
 // Partitioned is a source that divides the partitions of its log itself.
 type Partitioned interface {
 	Source
-	// Assignment returns the current one of each topic; nil as long as there is none.
+	// Assignment returns the current assignment of each topic for DESCRIBE, or nil before the first assignment.
 	Assignment() map[string]*Assignment
 }
 
-// EntryBits is how many low bits of the offset of a Redis entry have its sequence number. The others have its milliseconds.
+// EntryBits is the number of low bits that hold the sequence number in the offset of a Redis entry. The higher bits hold its
+// milliseconds.
 const EntryBits = 20
 
-// Grouped is a source whose offsets its system keeps.
+// Grouped is a source whose offsets are kept by its system, in a consumer group.
 type Grouped interface {
 	Source
-	// GroupOffsets returns those of each partition that it knows, without the name of the ingestor.
+	// GroupOffsets returns the offsets of each partition that the source knows. The ingestor calls it, and fills in its own name.
 	GroupOffsets() []message.GroupOffset
 }
 
@@ -47,9 +49,10 @@ type Grouped interface {
 // are due, calls Finish, and only then reads them. So a crash repeats the rewind only while nothing has been read.
 // The consumer of a stream does not go back: it reports a gap if it stands further on.
 type Rewind interface {
-	// In returns the Rewind in another topic than the first that the ingestor names.
+	// In returns the Rewind of another topic. SourceConfig.Rewind covers only the first topic that the ingestor names.
 	In(topic string) Rewind
-	// Found comes before the topics of patterns are read. Those that were made after the cut are then due from their oldest records.
+	// Found takes the topics that match the patterns of the ingestor. The source calls it before it reads them. Topics that were
+	// made after the backup are then due from their oldest records.
 	Found(ctx context.Context, topics []string) error
 	// Due reports whether a partition has yet to go back. It does not wait, and may be out of date until Load has returned.
 	Due(partition int32) bool

@@ -11,7 +11,7 @@ import (
 // Part is a run of rows for a sink with COMMIT EACH. The messages of one Publish are the parts of one commit, and all have
 // the same outcome, which is never a RecordError. A commit that fails is published again with the same parts.
 type Part struct {
-	// Commit is the same in each repetition, also to a sink that was opened anew. Later commits have higher ones.
+	// Commit identifies the commit. It stays the same in each repetition, even if the sink was opened anew, and grows from commit to commit.
 	Commit uuid.UUID
 	Rows   int
 	// Columns hold the values of SinkConfig.Columns. With a codec, record i is Text[Ends[i-1]:Ends[i]] instead.
@@ -20,14 +20,14 @@ type Part struct {
 	Ends    []int32
 	// Partitions hold the values of PARTITION BY.
 	Partitions []*array.String
-	// Left has the rows that are not to be written, with why. A row never comes back from there, because an attempt
-	// without it may have succeeded unnoticed.
+	// Left has the rows that must not be written, each with its failure. A row is never removed from Left, because an attempt
+	// without the row may have succeeded unnoticed.
 	Left map[int32]error
-	// Sent is where the sink notes the files that its attempts may have stored, for itself and one that is opened anew.
+	// Sent is where the sink notes the files that its attempts may have stored. The notes outlive a reopening of the sink.
 	Sent *sync.Map
 }
 
-// Leave fails a row. Its first failure counts.
+// Leave excludes a row from the commit. A sink calls it for a row that it can never write. The first failure of a row counts.
 func (p *Part) Leave(row int32, why error) {
 	if p.Left == nil {
 		p.Left = map[int32]error{}

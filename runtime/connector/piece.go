@@ -8,7 +8,7 @@ import (
 	"nervix/runtime/batch"
 )
 
-// Framing tells how a codec lets a body be cut into records. Each value allows the cuts of those before it.
+// Framing tells how a codec lets a body be cut into records. Each value also allows the cuts of the lower values.
 type Framing uint8
 
 // The framings.
@@ -30,7 +30,7 @@ type Piece struct {
 	LinesBefore int
 	// Starts tells where each of Payloads.Records begins; nil for a body that is one record.
 	Starts []Start
-	// Rows has the line of each row of a Payloads.Record that no payloads stand beside, from 1.
+	// Rows has the line of each row, counted from 1, for a Payloads.Record that comes without its original payloads.
 	Rows batch.Origins
 	// Gone, if set, is closed when nobody can learn of Refused any more. A sender may give up the wait for room before that.
 	Gone <-chan struct{}
@@ -39,7 +39,7 @@ type Piece struct {
 	Records int
 	// Refused lists the records that can never be taken, in any order.
 	Refused []Refusal
-	// ShortFloats tells that the decoder vouches for the floats of the group: an F64 gives the digits of each back.
+	// ShortFloats tells that the decoder has found every float of the group short enough for an F64 to keep its digits.
 	ShortFloats bool
 }
 

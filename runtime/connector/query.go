@@ -31,9 +31,9 @@ var (
 	turnsOff = regexp.MustCompile(`(?i)^(false|0|no|off|disabled?)$`)
 )
 
-// WithQuery returns the settings with what the query of an address says, as many client libraries write their
-// options. names gives the setting of each parameter, in lower case. CONFIG wins over a parameter. Those without
-// effect are named in a warning. No parameter may stand for a file or a credential: CONFIG guards those by name.
+// WithQuery adds the parameters of an address to the settings, because many client libraries take their options in that
+// form. names maps each parameter, in lower case, to its setting. CONFIG wins over a parameter, and unknown parameters get a
+// warning. No parameter may stand for a file or a credential, because such settings are guarded by their names in CONFIG.
 func (s Settings) WithQuery(query url.Values, names map[string]string, notices *Notices) Settings {
 	s.entries = slices.Clone(s.entries)
 	var ignored []string
@@ -50,14 +50,15 @@ func (s Settings) WithQuery(query url.Values, names map[string]string, notices *
 	return s
 }
 
-// QueryOf returns the parameters of an address. It is false where they or a fragment may be the rest of a password
-// that was not escaped.
+// QueryOf returns the parameters of a URL. It reports false if the query is malformed, or if the query or a fragment may be
+// the rest of a password that was not escaped.
 func QueryOf(address *url.URL) (url.Values, bool) {
 	query, err := url.ParseQuery(address.RawQuery)
 	return query, err == nil && address.Fragment == "" && !strings.Contains(address.RawQuery, "@")
 }
 
-// ParametersOf is QueryOf for an address as it is written; nil for a faulty one.
+// ParametersOf parses an address, with or without a scheme, and returns its parameters. It returns nil if the address is
+// malformed, or if the parameters may be part of a password.
 func ParametersOf(address string) url.Values {
 	if address = strings.TrimSpace(address); !strings.Contains(address, "://") {
 		address = "//" + address
@@ -70,7 +71,8 @@ func ParametersOf(address string) url.Values {
 	return nil
 }
 
-// CheckPlain refuses an address without TLS whose parameters ask for it. scheme is the one that gives TLS.
+// CheckPlain fails if a parameter of an address asks for TLS. A connector calls it for an address whose scheme gives no TLS.
+// scheme is the scheme with TLS, which the failure recommends.
 func (s Settings) CheckPlain(address, scheme string) error {
 	query := ParametersOf(address)
 	for name := range query {

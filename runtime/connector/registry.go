@@ -7,13 +7,13 @@ import (
 	"nervix/generated/failure"
 )
 
-// SourceOpener checks a configuration and prepares a source. It does not wait for a connection.
+// SourceOpener checks a configuration and returns a source, which the ingestor then runs. It does not wait for a connection.
 type SourceOpener = func(ctx context.Context, config SourceConfig) (Source, error)
 
-// SinkOpener checks a configuration and prepares a sink. It does not wait for a connection.
+// SinkOpener checks a configuration and returns a sink for an emitter. It does not wait for a connection.
 type SinkOpener = func(ctx context.Context, config SinkConfig) (Sink, error)
 
-// System is one kind of external system. Each function may be nil.
+// System has the openers of one kind of external system. Each opener may be nil.
 type System struct {
 	OpenSource SourceOpener
 	OpenSink   SinkOpener
@@ -24,7 +24,7 @@ type System struct {
 // read-only afterwards.
 type Registry map[string]System
 
-// NewRegistry returns a registry with every source and sink that runs.
+// NewRegistry returns a registry with the openers of all sources and sinks.
 func NewRegistry(openers driver.Set[SourceOpener, SinkOpener]) Registry {
 	r := Registry{}
 	driver.Each(openers,
@@ -38,8 +38,7 @@ func NewRegistry(openers driver.Set[SourceOpener, SinkOpener]) Registry {
 	return r
 }
 
-// Source opens a source of the named system. It fails with failure.ConnectorMissing or what the
-// connector says.
+// Source opens a source of the named system. It fails with failure.ConnectorMissing, or with the error of the opener.
 func (r Registry) Source(ctx context.Context, system string, config SourceConfig) (Source, error) {
 	entry, known := r[system]
 	if !known || entry.OpenSource == nil {
@@ -67,7 +66,7 @@ func (r Registry) WithAskers(openers map[string]AskerOpener) Registry {
 	return r
 }
 
-// Asker opens one of the system of its client.
+// Asker opens an Asker for the system of the configured client.
 func (r Registry) Asker(config AskerConfig) (Asker, error) {
 	open := r[config.Client.System].OpenAsker
 	if open == nil {

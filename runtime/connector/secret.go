@@ -22,20 +22,20 @@ func secretName(variable string) string {
 	return ""
 }
 
-// Secrets tells where a setting names secrets. Each value includes the places of those before it.
+// Secrets tells where the value of a setting names secrets. Each constant includes the places of the lower constants.
 type Secrets uint8
 
 // The places of secrets.
 const (
 	NoSecrets Secrets = iota
-	// InLogins: before the @ of a URL.
+	// InLogins means before the @ of a URL.
 	InLogins
-	// InQueries: behind the = of a parameter of a URL.
+	// InQueries means behind the = of a parameter of a URL.
 	InQueries
 	Anywhere
 )
 
-// SecretsOf finds the secrets of a setting.
+// SecretsOf returns where the value of a setting names secrets.
 func SecretsOf(value string) Secrets {
 	const mark = "\x00"
 	names := false

@@ -11,9 +11,10 @@ import (
 // mostSessions bounds what is remembered: nothing ends the sessions of dropped ingestors.
 const mostSessions = 4096
 
-// Sessions remembers what the sources of a domain have left at their systems. It outlives their definitions. Each
-// node has its own, so a source must also work where it is empty or out of date. It is safe for concurrent use, and
-// its zero value lives in memory.
+// Sessions remembers the sessions that the sources of a domain have left at their systems, such as persistent sessions of
+// MQTT, so that a later source can end them or take them over. The list outlives the definitions of the ingestors. Each node
+// has its own list, so a source must also work if the list is empty or out of date. Sessions is safe for concurrent use, and
+// its zero value saves nothing.
 type Sessions struct {
 	save      func(*checkpoint.Sessions) error // nil without a disk
 	ingestors atomic.Pointer[[]string]         // nil before Declare
@@ -22,7 +23,7 @@ type Sessions struct {
 	list []checkpoint.Session
 }
 
-// NewSessions goes on with a saved list.
+// NewSessions returns Sessions that begin with a saved list, and call save for each change.
 func NewSessions(saved []checkpoint.Session, save func(*checkpoint.Sessions) error) *Sessions {
 	return &Sessions{save: save, list: saved}
 }
@@ -34,7 +35,7 @@ func (s *Sessions) List() []checkpoint.Session {
 	return s.list
 }
 
-// Declare names the ingestors that the domain has now, on any node.
+// Declare names the ingestors that the domain has now, on any node. The engine calls it, so that sources can tell abandoned sessions.
 func (s *Sessions) Declare(ingestors []string) { s.ingestors.Store(&ingestors) }
 
 // Abandoned reports whether a session belongs to no ingestor of the domain.
@@ -43,7 +44,8 @@ func (s *Sessions) Abandoned(session checkpoint.Session) bool {
 	return session.Ingestor == "" || ingestors != nil && !slices.Contains(*ingestors, session.Ingestor)
 }
 
-// Assign gives the chosen ones among the abandoned sessions to an ingestor, or to none. No two ingestors get the same.
+// Assign gives the abandoned sessions that chosen accepts to an ingestor, or with an empty name to no ingestor. No two
+// ingestors get the same session.
 func (s *Sessions) Assign(chosen func(checkpoint.Session) bool, ingestor string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -59,7 +61,7 @@ func (s *Sessions) Assign(chosen func(checkpoint.Session) bool, ingestor string)
 	return s.store(list)
 }
 
-// Replace forgets the chosen sessions and remembers others. It returns when that is durable.
+// Replace forgets the sessions that chosen accepts, and remembers the given sessions. It returns when the list is durable.
 func (s *Sessions) Replace(chosen func(checkpoint.Session) bool, with ...checkpoint.Session) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -20,10 +20,10 @@ type Settings struct {
 	entries []revision.Setting
 }
 
-// SettingsOf views the settings of a client, which must not be nil.
+// SettingsOf returns the settings of a client, which must not be nil.
 func SettingsOf(client *revision.Client) Settings { return Settings{client.Name, client.Settings} }
 
-// Get returns a value; an absent one is empty.
+// Get returns the value of a setting, whose name must be in lower case. The value of an absent setting is empty.
 func (s Settings) Get(name string) string { return s.spelled(name, nil) }
 
 // spelled is Get for a name that may have one of the prefixes in front, and then dashes for underscores.
@@ -49,10 +49,12 @@ func (s Settings) Keys() (keys []string) {
 	return slices.Compact(keys)
 }
 
-// Read fills a struct. A blank value counts as absent. It fails with failure.ConnectorSetting or failure.ConnectorSettingMissing.
+// Read fills a struct of generated/clientconfig with the settings and their defaults. A connector calls it in its opener and
+// its Check. A blank value counts as absent. It fails with failure.ConnectorSetting or failure.ConnectorSettingMissing.
 func (s Settings) Read(into clientconfig.Struct) error { return s.ReadFor(clientconfig.AnyStep, into) }
 
-// ReadFor is Read without the settings that only the other kind of step has.
+// ReadFor fills a struct of generated/clientconfig for an ingestor or for an emitter, and skips the settings that only the
+// other kind of step reads. It fails with failure.ConnectorSetting or failure.ConnectorSettingMissing.
 func (s Settings) ReadFor(step clientconfig.Step, into clientconfig.Struct) error {
 	for _, field := range into.Fields() {
 		if step != clientconfig.AnyStep && cmp.Or(field.Only, step) != step {
@@ -110,7 +112,7 @@ func demand(field *clientconfig.Field) string {
 	return "must be true or false"
 }
 
-// Require returns a value or ConnectorSettingMissing.
+// Require returns the trimmed value of a setting. It fails with failure.ConnectorSettingMissing if the value is blank.
 func (s Settings) Require(key string) (string, error) {
 	value := strings.TrimSpace(s.Get(key))
 	if value == "" {
@@ -124,12 +126,13 @@ func (s Settings) Missing(key string) error {
 	return &failure.ConnectorSettingMissing{Client: s.client, Setting: key}
 }
 
-// Invalid makes the failure of a value; reason is a predicate that does not show it.
+// Invalid returns the failure of a setting with a wrong value. reason continues a sentence about the setting, as in "must be
+// true or false", and must not show the value.
 func (s Settings) Invalid(key, reason string) error {
 	return s.Unusable(key, reason, nil)
 }
 
-// Unusable is Invalid with a cause whose text does not show the value either.
+// Unusable returns the failure of a setting whose value has caused an error. Neither reason nor cause may show the value.
 func (s Settings) Unusable(key, reason string, cause error) error {
 	return (&failure.ConnectorSetting{Client: s.client, Setting: key, Reason: reason}).WithCause(cause)
 }

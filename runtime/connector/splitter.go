@@ -58,8 +58,8 @@ func (c *cursor) step(b byte) {
 	}
 }
 
-// Next returns the next record, or nil when the text holds no complete one. The text may have grown since
-// the last call; end tells that it is complete.
+// Next returns the next record and its start, or nil if the text holds no further complete record. The caller may append to
+// the text between calls, and sets end once the text is complete.
 func (s *Splitter) Next(text []byte, end bool) ([]byte, Start) {
 	if !s.open && !s.begin(text, end) {
 		return nil, s.Start
@@ -184,7 +184,8 @@ func (v *value) follow(b byte) {
 	}
 }
 
-// Discard returns how many leading bytes are done with. The caller removes them from the text.
+// Discard returns how many leading bytes the splitter no longer needs. The caller must remove them from the text before it
+// calls Next again.
 func (s *Splitter) Discard() int {
 	done := s.at
 	if v := &s.value; s.open {

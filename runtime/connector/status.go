@@ -23,17 +23,17 @@ func NewStatus(ingestor string) *Status {
 	return &Status{ingestor: ingestor, ready: make(chan struct{})}
 }
 
-// ReportTo names the receiver of reports. Run calls it first.
+// ReportTo sets the admission that gets the reports. A source calls it at the start of Run.
 func (s *Status) ReportTo(admission Admission) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.admission = admission
 }
 
-// Ready is closed by the first MarkReady.
+// Ready returns a channel that is closed once the first attempt to connect has ended. It implements Source.Ready.
 func (s *Status) Ready() <-chan struct{} { return s.ready }
 
-// MarkReady notes that the first connection attempt has ended, with or without success.
+// MarkReady closes the channel of Ready. A source calls it when an attempt to connect has ended, with or without success.
 func (s *Status) MarkReady() { s.once.Do(func() { close(s.ready) }) }
 
 // Unavailable wraps an error of the client library in a typed failure.
@@ -41,7 +41,8 @@ func (s *Status) Unavailable(err error) error {
 	return (&failure.SourceUnavailable{Ingestor: s.ingestor}).WithCause(err)
 }
 
-// Report passes on why the source cannot deliver and when it tries again; nil means that it delivers.
+// Report tells the ingestor why the source cannot deliver, and the delay until its next try. A source calls it after each
+// failure, and with nil when it delivers again.
 func (s *Status) Report(err error, delay time.Duration) {
 	if _, typed := failure.Of(err); err != nil && !typed {
 		err = s.Unavailable(err)

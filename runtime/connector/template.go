@@ -24,22 +24,21 @@ const (
 // InstanceTemplate stays in the client_id of an MQTT client, where each instance of a source puts its number.
 const InstanceTemplate = templateOpen + "instance" + templateClose
 
-// Instantiate returns a client whose settings hold what their templates stand for on this node. A variable
-// is a secret, or the mounted resource, whose value is the local directory of the bound version. The client
-// itself stays as it is. It fails with failure.ClientTemplate, failure.SecretUnavailable, or like the library
-// when the content is not here.
+// Instantiate returns a copy of a client whose templates are expanded for this node. The engine calls it before it opens a
+// connector. A template names a secret, or the mounted resource, which stands for the local directory of the bound version.
+// Instantiate fails with failure.ClientTemplate, failure.SecretUnavailable, or the error of the library if this node lacks
+// the resource.
 //
-// The directory is that of the resource store and no copy of it: it never changes, connectors only
-// read, and they read while they are opened, never afterwards. A version that is bound is not dropped
-// before the executions that bind it have ended, and what they hold by then needs no file any more.
+// The directory belongs to the resource store, and never changes. A connector may only read there, and only while it is
+// being opened. A bound version is not dropped before the executions that bind it have ended.
 func Instantiate(client *revision.Client, files content.Files) (*revision.Client, error) {
 	return instantiate(client,
 		func(secret string) (string, error) { return files.Secrets.Read(files.Domain, secret) },
 		func() (string, error) { return files.Library.Directory(files.Domain, *client.Mount) })
 }
 
-// Available fails unless the secrets of a client can be read, and the local files that it names exist. It fails like secret,
-// or with failure.UnfitClient.
+// Available checks that this node can read the secrets of a client, and has the local files that the client names. It fails
+// with the error of secret, or with failure.UnfitClient.
 func Available(client *revision.Client, secret func(name string) (string, error)) error {
 	instance, err := instantiate(client, secret, func() (string, error) { return Unread, nil })
 	if err != nil {
@@ -90,8 +89,8 @@ func instantiate(client *revision.Client, secret func(name string) (string, erro
 	return &instance, nil
 }
 
-// Version tells apart what instantiated clients stand for at different times: their secrets, and the local files
-// that they name. It changes when one of them is renewed. A client may be nil.
+// Version returns a digest of the settings of instantiated clients, and of the sizes and times of the local files that they
+// name. Callers compare versions to learn that a secret or file was renewed. A client may be nil.
 func Version(clients ...*revision.Client) [sha256.Size]byte {
 	var all []byte
 	for _, client := range clients {
@@ -126,8 +125,8 @@ func mounted(client *revision.Client) string {
 // unknownVariable is the fault of a template whose variable has no value.
 const unknownVariable = "names an unknown variable"
 
-// Expand replaces the templates of a text by the values of their variables; values are not expanded
-// again. A fault is a predicate about the template that does not show it; the text is empty then.
+// Expand replaces the templates of a text by the values of their variables, and does not expand those values again. For a
+// wrong template, expanded is empty, and fault says what is wrong without showing the template.
 func Expand(text string, value func(name string) (string, bool)) (expanded, fault string) {
 	if !strings.Contains(text, templateOpen) {
 		return text, ""

@@ -20,10 +20,10 @@ const (
 	mostStrays = 4096
 )
 
-// KafkaTopic is a kind of InvalidTopic.
+// KafkaTopic is the kind that InvalidTopic takes for a topic of Kafka.
 const KafkaTopic = "Kafka topic"
 
-// Topic returns the topic that the row of a message has computed, or else that of the sink.
+// Topic returns the topic that the row of a message has computed, or else own, which is the declared topic of the sink.
 func (m *Message) Topic(own string) string {
 	if a := m.Attributes; a != nil && a.HasTopic {
 		return a.Topic
@@ -31,16 +31,16 @@ func (m *Message) Topic(own string) string {
 	return own
 }
 
-// IsPattern reports whether what a Kafka ingestor names stands for several topics.
+// IsPattern reports whether a name in TOPIC of a Kafka ingestor stands for several topics.
 func IsPattern(name string) bool { return strings.Contains(name, "*") }
 
-// Selects reports whether what a Kafka ingestor names is a topic, or matches it.
+// Selects reports whether a name or pattern in TOPIC of a Kafka ingestor matches a topic.
 func Selects(name, topic string) bool {
 	matches, _ := path.Match(name, topic) // no topic has a slash or another special character
 	return matches || name == topic
 }
 
-// KafkaTopicFault returns why Kafka does not allow a topic, as a predicate; empty when it does.
+// KafkaTopicFault returns why Kafka does not allow the name of a topic. The reason is empty for a valid name.
 func KafkaTopicFault(topic string) string {
 	if topic == "" || len(topic) > 249 || strings.Trim(topic, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-") != "" {
 		return "may hold only 1 to 249 of the characters a-z, A-Z, 0-9, '.', '_' and '-'"
@@ -48,7 +48,8 @@ func KafkaTopicFault(topic string) string {
 	return ""
 }
 
-// InvalidTopic returns the failure of a topic that a row may have made. kind is such as "Kafka topic", and reason a predicate.
+// InvalidTopic returns the failure of a topic, which it shortens and escapes because a row may have computed it. kind is a
+// noun such as "Kafka topic", and reason continues a sentence about the topic.
 func InvalidTopic(kind, topic, reason string) *failure.InvalidTopic {
 	if len(topic) > shownBytes {
 		topic = topic[:shownBytes] + "…"
@@ -57,21 +58,22 @@ func InvalidTopic(kind, topic, reason string) *failure.InvalidTopic {
 	return &failure.InvalidTopic{Kind: kind, Topic: quoted[1 : len(quoted)-1], Reason: reason}
 }
 
-// Strays tells whose fault it is when a system calls a computed topic missing or forbidden. It is the row's once the refusal
-// has lasted, while the system would take records for the sink's own topic or for the last that took one. Otherwise it is an outage.
+// Strays decides whether a row is at fault when a system refuses its computed topic as missing or forbidden. The row is at
+// fault once the refusal has lasted for a while, although the declared topic of the sink or the last successful topic works.
+// Otherwise the refusal counts as an outage.
 type Strays struct {
 	own, last string
 	patience  time.Duration
 	since     map[string]time.Time
 }
 
-// NewStrays returns those of a sink with its own topic, and the timeout of its confirmations.
+// NewStrays returns the Strays of a sink, given its declared topic and the timeout of its confirmations.
 func NewStrays(own string, timeout time.Duration) *Strays {
 	return &Strays{own: own, last: own, patience: min(timeout, strayPatience), since: map[string]time.Time{}}
 }
 
-// Judge looks at the records of one try. It turns an outcome that holds a failure.InvalidTopic into a RecordError where the
-// row is to blame. works asks the system about a topic, without writing to it.
+// Judge turns each outcome with a failure.InvalidTopic into a RecordError if the row is at fault. A sink calls it after each
+// try to publish. works must ask the system whether it accepts a topic, without writing to the topic.
 func (s *Strays) Judge(count int, record func(i int) (topic string, outcome *error), works func(topic string) bool) {
 	now, asked, sound, cleared := time.Now(), false, false, ""
 	for i := range count {

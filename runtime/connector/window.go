@@ -17,7 +17,7 @@ type Window struct {
 	Timeout time.Duration
 }
 
-// NewWindow returns the window of a delivery; fallback is the timeout of one that declares none.
+// NewWindow returns the window of a sink. fallback is the timeout if the delivery declares no ACK TIMEOUT.
 func NewWindow(delivery revision.Delivery, fallback time.Duration) Window {
 	return Window{Size: windowSize(delivery), Timeout: cmp.Or(time.Duration(delivery.AckTimeout), fallback)}
 }
@@ -29,8 +29,9 @@ func windowSize(delivery revision.Delivery) int {
 	return int(min(max(delivery.Window, 1), math.MaxInt32))
 }
 
-// Futures publishes through a library whose confirmations are awaited. send starts a record. await is called in
-// order for each record that was started without an error, and returns its outcome within Timeout.
+// Futures sends all records and fills in their outcomes. A sink calls it from Publish if its library returns a future for
+// each confirmation. send starts a record. await is called in order for each record that was started without an error, and
+// must return its outcome within Timeout.
 func (w Window) Futures(outcomes []error, send, await func(record int) error) {
 	var broken error
 	note := func(record int, outcome error) {

@@ -59,7 +59,8 @@ func (s *Source) caughtUp() int64 {
 // NoLag is the Lag of a source that has not caught up.
 const NoLag = -1
 
-// Tell returns what a join learns of the source of an ingestor on a cluster node.
+// Tell returns the watermark, lag and silence of the source, under the names of its ingestor and cluster node. The ingestor
+// calls it when the barrier of a join asks.
 func (s *Source) Tell(ingestor, node string) message.SourceReading {
 	reading := message.SourceReading{Progress: s.Read(ingestor, node), Lag: NoLag}
 	s.update(func() {

@@ -2,11 +2,12 @@ package watermark
 
 import "nervix/runtime/clock"
 
-// Lap is called after a backlog check has found a partition behind. The connector calls end once it has settled the records
-// that the backlog check saw. If they brought no row, the partition counts as if that backlog check had found it empty.
+// Lap begins one pass over the backlog of a partition. A connector calls it after a backlog check has found the partition
+// behind, and calls end once it has settled the records that the check saw. The partition has then caught up with the time
+// of the check. If the records brought no row, the watermark moves as if the check had found the partition empty.
 //
-// A busy partition always has records to read. Without laps, one whose records are filtered, refused or skipped would
-// hold the watermark for ever, and its source would seem to read a backlog. Nor would it ever catch up.
+// A busy partition always has records to read. Without laps it would never catch up, and if all its records were filtered,
+// refused or skipped, it would hold the watermark for ever.
 func (s *Source) Lap(number int32) (end func()) {
 	var p *partition
 	var groups uint64

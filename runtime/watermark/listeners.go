@@ -2,7 +2,8 @@ package watermark
 
 import "nervix/generated/message"
 
-// Read returns how far a source has come that is one of several of an ingestor, one on each cluster node.
+// Read returns the watermark and latest time of the source, and whether the source is busy. An ingestor that listens on
+// every cluster node adds this reading to a barrier.
 func (s *Source) Read(ingestor, node string) message.ListenerReading {
 	reading := message.ListenerReading{Ingestor: ingestor, Node: node, Mark: s.Watermark()}
 	s.update(func() {
@@ -11,17 +12,18 @@ func (s *Source) Read(ingestor, node string) message.ListenerReading {
 	return reading
 }
 
-// Listeners gives the endpoints of a cluster the watermarks that they would have on one node. The zero value is ready.
+// Listeners combines the readings of ingestors that listen on every cluster node into the watermark that they would have on
+// a single node. The zero value is ready.
 //
-// An endpoint has come as far as the node that has read its latest time. The slowest node would not do: it may have
-// got no post for long. But a barrier reads the nodes one after the other, and an earlier row may reach one after it
-// was read. So that watermark holds only when the next barrier has arrived too.
+// An ingestor has come as far as the node that has read its latest time. The slowest node would not do, because that node
+// may have got no post for long. But a barrier reads the nodes one after the other, and an earlier row may reach a node
+// after it was read. So a watermark holds only when the next barrier has arrived too.
 type Listeners struct {
 	promised map[string]int64
 }
 
-// Join takes the readings of a barrier. It returns the watermark that holds now, and the one that the next barrier
-// may bring.
+// Join combines the readings of a barrier that has arrived. It returns the watermark that holds now, and the watermark that
+// the next barrier may bring.
 func (l *Listeners) Join(readings []message.ListenerReading) (mark, next int64) {
 	mark, next = Any, Any
 	if len(readings) == 0 {

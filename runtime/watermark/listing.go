@@ -6,27 +6,29 @@ type Listing struct {
 	asked, bound int64
 }
 
-// List is called before the connector asks its store. From the first call on, the watermark moves only by Read and SettleTo.
+// List begins a listing. A source of files calls it before it asks its store for the files. From the first call on, the
+// watermark moves only by Listing.Read and SettleTo.
 func (s *Source) List() Listing {
 	l := Listing{of: s}
 	s.update(func() { s.checksBacklog, s.listed, s.finished, l.asked, l.bound = true, true, false, s.at, s.idle() })
 	return l
 }
 
-// Lists reports whether the source has called List.
+// Lists reports whether the source has ever begun a listing, and so reads files.
 func (s *Source) Lists() (listed bool) {
 	s.update(func() { listed = s.listed })
 	return listed
 }
 
-// Found tells that there are records to read.
+// Found holds the watermark at the settled rows. The connector calls it when the listing has found records to read.
 func (l Listing) Found() {
 	s := l.of
 	s.update(func() { s.bound, s.behind = s.at, []int32{0} })
 }
 
-// Read tells that all files of the listing are settled, so that the source has caught up with its time. Only one that was
-// quiet, and found nothing new, lets silence move the watermark. more tells that a later listing has records to read.
+// Read notes that the source has caught up with the time of the listing. The connector calls it when all files of the
+// listing are settled. quiet tells that the listing found nothing new, and only then does silence move the watermark. more
+// tells that a later listing has records to read.
 func (l Listing) Read(quiet, more bool) {
 	s := l.of
 	s.update(func() {
@@ -42,5 +44,6 @@ func (l Listing) Read(quiet, more bool) {
 	})
 }
 
-// Finish tells that the source has settled all that it will ever read, unless it lists again.
+// Finish lets the watermark follow the domain time until the next listing. A connector calls it when it has settled all
+// records that it will ever read.
 func (s *Source) Finish() { s.update(func() { s.finished, s.behind = true, nil }) }

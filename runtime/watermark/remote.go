@@ -6,7 +6,8 @@ import (
 	"nervix/generated/message"
 )
 
-// Progress is what a window asks of a source beside its watermark. A Source or a Remote answers.
+// Progress is what a window needs to know of a source beside its watermark. Source implements it on the node of the
+// ingestor, and Remote on other nodes.
 type Progress interface {
 	Stalled() int64
 	Started() bool
@@ -14,7 +15,8 @@ type Progress interface {
 	Resume(latest int64)
 }
 
-// Remote is the progress of a source on another cluster node, as that node has last told it. It is safe for
+// Remote is the progress of a source on another cluster node, as that node has last reported it. The execution keeps it up
+// to date: it sends Question to that node, which calls Source.Answer, and passes the answer to Hear. A Remote is safe for
 // concurrent use.
 type Remote struct {
 	// read is told of every reading, so that its owner can stop asking while there is none.
@@ -32,19 +34,20 @@ type Remote struct {
 	resumed bool
 }
 
-// NewRemote returns the progress of an ingestor that has told nothing yet. Read is called with each reading, and must be quick.
+// NewRemote returns the progress of an ingestor that has not answered yet. Each method of Progress calls read, which must be quick.
 func NewRemote(ingestor string, read func()) *Remote {
 	return &Remote{read: read, told: message.SourceProgress{Ingestor: ingestor, Latest: None}, latest: None}
 }
 
-// Wake tells that questions begin again at the domain time now, after a time in which nobody has read the progress.
+// Wake discards the stalls of a time in which nobody has read the progress. The execution calls it with the domain time when
+// it begins to send questions again.
 func (m *Remote) Wake(now int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.at, m.rested = now, true
 }
 
-// Question returns what the node of the source is asked.
+// Question returns the next request to the node of the source.
 func (m *Remote) Question() message.SourceProgress {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -55,7 +58,8 @@ func (m *Remote) Question() message.SourceProgress {
 	return question
 }
 
-// Answer answers the question of a Remote. A source that the Remote does not know goes on from its time.
+// Answer returns the progress of the source for the question of a Remote. If the Remote does not know this source yet, the
+// source first resumes from the latest time in the question.
 func (s *Source) Answer(question message.SourceProgress) message.SourceProgress {
 	if question.Run != s.run {
 		s.Resume(question.Latest)
@@ -64,7 +68,8 @@ func (s *Source) Answer(question message.SourceProgress) message.SourceProgress 
 	return message.SourceProgress{Ingestor: question.Ingestor, Run: s.run, Started: s.Started(), Stalled: s.Stalled(), Latest: latest}
 }
 
-// Hear takes the answer to a question at the domain time now. A source that gives none, nil, was stalled since the last one.
+// Hear records the answer to a question at the domain time now. answer is nil if the node gave no answer, and the source
+// then counts as stalled since the previous question.
 func (m *Remote) Hear(now int64, question message.SourceProgress, answer *message.SourceProgress) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -94,7 +99,7 @@ func (m *Remote) Stalled() int64 {
 	return m.stalled
 }
 
-// Started reports whether the source has come far enough to deliver.
+// Started reports whether the source had reached its system and knew its partitions at its last answer.
 func (m *Remote) Started() bool {
 	m.read()
 	m.mu.Lock()
@@ -102,7 +107,7 @@ func (m *Remote) Started() bool {
 	return m.told.Started
 }
 
-// Latest returns the latest time that the source has told. Only a barrier learns whether it is idle.
+// Latest returns the latest event time that the source has reported. idle is always false, because only a barrier learns of idleness.
 func (m *Remote) Latest() (latest int64, idle bool) {
 	m.read()
 	m.mu.Lock()

@@ -9,39 +9,40 @@ import (
 	"nervix/runtime/clock"
 )
 
-// UnsetClock is the distance from the other sources at which the time of an idle one is no delay, but a clock
-// that nobody has set.
+// UnsetClock is how far an idle source may lie behind the other sources of a side. A source beyond that is taken to have a
+// clock that nobody has set, and does not hold the side back.
 const UnsetClock = int64(365 * 24 * time.Hour)
 
-// Side makes the time of one side of a join from the readings of its barriers. The zero value is ready.
+// Side computes the watermark of one side of a join from the readings that its barriers collect. The zero value is ready.
 type Side struct {
 	listeners map[string]*Listeners
 }
 
-// Question is what held when a barrier was sent through a side.
+// Question is what a join knew when it sent a barrier through a side.
 type Question struct {
-	// Sent is a time of the clock of the join.
+	// Sent is when the barrier was sent, by the clock of the join.
 	Sent int64
 	// Idle is the silence after which a source advances to the time that it has caught up with; Any for never.
 	Idle int64
-	// Latest is the latest time of the rows that the side had brought. No source may know it, because the source has restarted,
-	// or because those rows have failed and will come again. It therefore counts only after a silence of Patience.
+	// Latest is the latest time of the rows that the side had brought. Possibly no source knows this time, because a source has
+	// restarted, or because those rows have failed and will come again. Latest therefore counts only after a silence of
+	// Patience.
 	Latest, Patience int64
 }
 
 // Answer is how far the sources of a side have come.
 type Answer struct {
-	// Mark is the watermark, and Next the one that the next barrier may bring. They are Any if no source has delivered a row.
+	// Mark is the watermark, and Next is the watermark that the next barrier may bring. Both are Any if no source has delivered a row.
 	Mark, Next int64
 	// CaughtUp is the oldest time that a source has caught up with.
 	CaughtUp int64
-	// Slowest is the ingestor that has Next, and Lagging the one that has CaughtUp.
+	// Slowest names the ingestor that determines Next, and Lagging the ingestor that determines CaughtUp.
 	Slowest, Lagging string
-	// Idling is the least silence that a source lacks to become idle; Any if there is none.
+	// Idling is the shortest further silence after which a source becomes idle; Any if no source will.
 	Idling int64
 }
 
-// Join takes the readings of a barrier, and sorts them.
+// Join combines the readings of all sources of the side, which it sorts in place. A join calls it when a barrier has arrived.
 func (s *Side) Join(readings []message.SourceReading, q Question) Answer {
 	slices.SortStableFunc(readings, func(a, b message.SourceReading) int { return cmp.Compare(a.Progress.Ingestor, b.Progress.Ingestor) })
 	latest := None

@@ -12,14 +12,14 @@ import (
 )
 
 const (
-	// None is the watermark of a source that is complete up to no time.
+	// None is the lowest watermark: rows of any time may still come.
 	None int64 = math.MinInt64
-	// Any is the watermark of a source that has delivered nothing and has nothing to read.
+	// Any is the highest watermark, and holds nobody back. A source has it while it has delivered nothing and has nothing to read.
 	Any int64 = math.MaxInt64
 	// Undated is the mark of a row that has the time of its arrival. A node of release 3 reads it much like None.
 	Undated = None + 1
 
-	// Unknown stands in a report for the partitions that have records to read while nobody can tell.
+	// Unknown replaces the numbers of partitions in a backlog report if the connector cannot tell which partitions are behind.
 	Unknown int32 = -1
 
 	// current is the age up to which rows are no backlog. It covers times that are cut to whole seconds.
@@ -44,8 +44,8 @@ const (
 	Loading
 )
 
-// Source is the progress of one ingestor. It is safe for concurrent use. What a connector calls does nothing on a
-// nil Source.
+// Source is the progress of one ingestor. A connector gets it as SourceConfig.Progress. It is safe for concurrent use, and
+// the methods that connectors call do nothing on a nil Source.
 type Source struct {
 	clock clock.Clock
 	// run lets a Remote tell the source from its predecessors.
@@ -126,7 +126,7 @@ type passed struct {
 	groups          uint64
 }
 
-// New makes the progress of a source that is starting.
+// New returns the progress of an ingestor whose source is Starting. dated tells that rows bring their own times.
 func New(on clock.Clock, dated bool) *Source {
 	return &Source{
 		run: rand.Uint64() | 1, clock: on, dated: dated, causes: Starting, at: on.Now(), partitions: map[int32]*partition{},
@@ -134,22 +134,23 @@ func New(on clock.Clock, dated bool) *Source {
 	}
 }
 
-// Open begins a source that has nothing to start, at the present time of its clock.
+// Open ends all stalls at the present time of the clock. A replay, which has no system to reach, calls it before any concurrent use.
 func (s *Source) Open() { s.causes, s.at, s.heard = 0, s.clock.Now(), s.clock.Now() }
 
-// Want tells whether any window depends on the source.
+// Want sets whether a step downstream depends on the watermark. The engine calls it.
 func (s *Source) Want(on bool) { s.wanted.Store(on) }
 
 // Dated reports whether rows bring their own times.
 func (s *Source) Dated() bool { return s != nil && s.dated }
 
-// Wanted reports whether the times of rows are to be observed.
+// Wanted reports whether the ingestor must observe the times of rows: the rows bring their own times, and a step depends on them.
 func (s *Source) Wanted() bool { return s.Dated() && s.wanted.Load() }
 
-// Await tells whether a join waits for the source to catch up, even if its rows have no times of their own.
+// Await sets whether a join waits for the source to catch up, even if the rows have no times of their own. The ingestor calls it.
 func (s *Source) Await(on bool) { s.awaited.Store(on) }
 
-// Watched reports whether the connector shall check the backlog of its system.
+// Watched reports whether any step depends on backlog checks. A connector asks before each check, and may otherwise spare
+// its system the request.
 func (s *Source) Watched() bool { return s.Wanted() || s != nil && s.awaited.Load() }
 
 // update brings the stall up to the present, then runs a change under the lock.
@@ -170,7 +171,8 @@ func (s *Source) update(change func()) {
 	change()
 }
 
-// Stall begins or ends one cause of a stall.
+// Stall begins or ends one cause of a stall. The ingestor reports Paused, Disconnected and Starting, and a connector reports
+// Joining and Loading.
 func (s *Source) Stall(cause Cause, on bool) {
 	s.update(func() {
 		if s.causes &^= cause; on {
@@ -179,10 +181,11 @@ func (s *Source) Stall(cause Cause, on bool) {
 	})
 }
 
-// Begin tells that the connector has records in hand, such as a body that it admits piece by piece, until End.
+// Begin marks the source as busy until End, so that the time does not count as idle. A connector calls it when it holds
+// records that are not admitted yet, such as a body that it admits piece by piece. Calls may overlap.
 func (s *Source) Begin() { s.read(1) }
 
-// End ends a Begin.
+// End notes that the connector no longer holds the records. A connector calls it once for each Begin.
 func (s *Source) End() { s.read(-1) }
 
 func (s *Source) read(change int) {
@@ -197,7 +200,7 @@ func (s *Source) Stalled() (total int64) {
 	return total
 }
 
-// Started reports whether the source has come far enough to deliver.
+// Started reports whether the source has reached its system and knows its partitions.
 func (s *Source) Started() (started bool) {
 	s.update(func() { started = s.causes&(Starting|Joining) == 0 })
 	return started
@@ -218,8 +221,9 @@ type lane struct {
 	number int32
 }
 
-// Lane returns the number, from 1 on, under which a source with several topics tells of a partition. It is kept here, because
-// another source takes over this progress when its client changes.
+// Lane returns a number, from 1 on, for a partition of a topic. A connector that reads several topics uses it wherever this
+// package takes the number of a partition. The numbers are kept here because the progress outlives a connector that is
+// reopened with a changed client.
 func (s *Source) Lane(topic string, partition int32) (number int32) {
 	s.update(func() {
 		at := lane{topic, partition}
@@ -231,8 +235,9 @@ func (s *Source) Lane(topic string, partition int32) (number int32) {
 	return number
 }
 
-// Observe takes the times of consecutive rows of a partition, whose first and last offsets are given; both are 0
-// without a log. Unless marks is nil, it gets for each row the latest time before it.
+// Observe records the event times of consecutive rows of a partition. The ingestor calls it for the rows that it has
+// decoded. first and last are their offsets, which are 0 without a log. Unless marks is nil, Observe fills it with the
+// latest time before each row.
 func (s *Source) Observe(number int32, first, last int64, times, marks []int64) {
 	s.update(func() {
 		p := s.partition(number)
@@ -274,10 +279,12 @@ func (s *Source) advance(p *partition, to int64) {
 	}
 }
 
-// Succeed tells that the source takes the place of any predecessor, whose watermarks may have reached the present.
+// Succeed keeps all later times of arrival at or after the present. The ingestor calls it when it starts, because the
+// watermark of a predecessor may have reached the present.
 func (s *Source) Succeed() { s.update(func() { s.given = s.at }) }
 
-// Arrive moves times of arrival up to the last watermark, so that all steps downstream agree on the time of a row.
+// Arrive raises times of arrival to at least the last watermark, so that all steps downstream agree on the time of a row.
+// The ingestor calls it for rows without times of their own.
 func (s *Source) Arrive(times []int64) {
 	s.update(func() {
 		for row, at := range times {
@@ -286,10 +293,11 @@ func (s *Source) Arrive(times []int64) {
 	})
 }
 
-// Settle tells that the rows of a partition that were observed since it last went back do not come again.
+// Settle lets the watermark pass all observed rows of a partition. The caller must know that none of these rows will come again.
 func (s *Source) Settle(number int32) { s.SettleTo(number, math.MaxInt64) }
 
-// SettleTo is Settle for the rows up to an offset. Later ones may still fail.
+// SettleTo lets the watermark pass the rows of a partition up to and including an offset. A connector that checks its
+// backlog calls it when these rows will not come again. Later rows may still fail.
 func (s *Source) SettleTo(number int32, offset int64) {
 	s.update(func() {
 		p := s.partition(number)
@@ -302,8 +310,9 @@ func (s *Source) SettleTo(number int32, offset int64) {
 	})
 }
 
-// Attempt keeps the watermark of a source without a log behind rows whose sender waits for their outcome. If they
-// fail, their times are forgotten: the sender brings them again, and they must not be late then.
+// Attempt holds the watermark of a source without a log until end is called. The ingestor calls it before it observes rows
+// whose sender waits for their outcome. If the rows fail, end forgets their times, so that they are not late when the sender
+// repeats them.
 func (s *Source) Attempt() (end func(failed bool)) {
 	var open *list.Element
 	s.update(func() { open = s.attempts.PushBack(s.latest) })
@@ -322,9 +331,9 @@ func (s *Source) Latest() (latest int64, idle bool) {
 	return latest, idle
 }
 
-// Written returns the time that a row counts with, given when its record was written. A row that was from the future
-// then must not overtake the others once a backlog has made it a row of the past. A timestamp that is more than a day
-// earlier is no time of writing.
+// Written returns the time with which a row moves the watermark, given its event time and the time at which its record was
+// written. A row that lay in the future when it was written must not overtake other rows once a backlog has made it a row of
+// the past. A timestamp more than a day before the event time is not taken for a time of writing.
 func Written(at, written int64) int64 {
 	if ahead := clock.Sub(at, written); ahead > jitter && ahead <= int64(24*time.Hour) {
 		return written - current
@@ -332,9 +341,9 @@ func Written(at, written int64) int64 {
 	return at
 }
 
-// CheckBacklog is called before a connector asks its system which partitions have records that are not settled. It
-// reports them through the returned function. From the first call on, the watermark moves only as far as a
-// report has shown to be safe.
+// CheckBacklog begins a backlog check. A connector calls it before it asks its system which partitions have unsettled
+// records, and then passes these partitions to report. From the first call on, the watermark moves only as far as a report
+// has shown to be safe.
 func (s *Source) CheckBacklog() (report func(behind []int32)) {
 	var bound, asked int64
 	s.update(func() { s.checksBacklog, bound, asked = true, s.idle(), s.at })
@@ -346,10 +355,11 @@ func (s *Source) CheckBacklog() (report func(behind []int32)) {
 	}
 }
 
-// BacklogUnknown is a report that nobody can tell which partitions have records to read.
+// BacklogUnknown holds the watermark until the next report of a backlog check. A connector calls it when it cannot tell
+// which partitions have records to read.
 func (s *Source) BacklogUnknown() { s.CheckBacklog()([]int32{Unknown}) }
 
-// Watermark returns the time up to which the source has admitted every row that is not late.
+// Watermark returns the time up to which the source has admitted every row that is not late. The ingestor calls it for a barrier.
 func (s *Source) Watermark() (mark int64) {
 	s.update(func() {
 		switch s.given = s.at; {
@@ -369,8 +379,9 @@ func (s *Source) Watermark() (mark int64) {
 	return mark
 }
 
-// Resume tells the source the latest time that a predecessor had read. The partition that had it may have no more
-// records, and the watermark would otherwise go on from the earlier times of the others.
+// Resume gives the source the latest time that a predecessor had read, which windows and joins have saved. The partition
+// with that time may have no more records, and the watermark would otherwise go on from the earlier times of the other
+// partitions.
 func (s *Source) Resume(latest int64) {
 	s.update(func() {
 		if latest > s.latest {
