@@ -24,12 +24,12 @@ const topologyAge = time.Second
 // It belongs to one goroutine.
 type owned struct {
 	*source
-	partitions *partitions
-	name       string
-	ledger     *ledger
-	admin      *kadm.Client
-	consumers  []*consumer // by number; nil for those without partitions
-	failed     chan error
+	partitions    *partitions
+	name          string
+	domainOffsets *domainOffsets
+	admin         *kadm.Client
+	consumers     []*consumer // by number; nil for those without partitions
+	failed        chan error
 	// created tells that the topic was missing, so that it holds nothing but new records.
 	created bool
 }
@@ -49,12 +49,12 @@ func (s *source) runOwned(ctx context.Context) error {
 		return s.Unavailable(err)
 	}
 	defer client.Close()
-	ledger, err := newLedger(ctx, s.offsets, s.names...)
+	offsets, err := newDomainOffsets(ctx, s.offsets, s.names...)
 	for errors.Is(err, failure.CodeStateUnavailable) && ctx.Err() == nil {
 		s.Report(err, topologyAge)
 		s.MarkReady()
 		clock.Sleep(ctx, topologyAge)
-		ledger, err = newLedger(ctx, s.offsets, s.names...)
+		offsets, err = newDomainOffsets(ctx, s.offsets, s.names...)
 	}
 	if err != nil {
 		return s.Unavailable(err)
@@ -63,7 +63,7 @@ func (s *source) runOwned(ctx context.Context) error {
 	failed := make(chan error, 1)
 	for _, name := range s.names {
 		o := &owned{
-			source: s, partitions: s.topic(name), name: name, ledger: ledger, admin: kadm.NewClient(client), created: s.topic(name).known.awaited,
+			source: s, partitions: s.topic(name), name: name, domainOffsets: offsets, admin: kadm.NewClient(client), created: s.topic(name).known.awaited,
 			consumers: make([]*consumer, max(s.plan.Instances, 1)), failed: failed,
 		}
 		topics = append(topics, o)
@@ -107,7 +107,7 @@ func refreshAll(ctx context.Context, topics []*owned) (lacking error) {
 
 // refresh saves what is marked and brings the consumers to the present partitions.
 func (o *owned) refresh(ctx context.Context) error {
-	if err := o.ledger.flush(ctx); err != nil {
+	if err := o.domainOffsets.flush(ctx); err != nil {
 		return err
 	}
 	limit, cancel := context.WithTimeout(ctx, probeTimeout)
@@ -144,7 +144,7 @@ func (o *owned) refresh(ctx context.Context) error {
 	}
 	all := map[string]*connector.Assignment{}
 	maps.Copy(all, o.Assignment())
-	all[o.name] = &connector.Assignment{Epoch: o.ledger.current(o.name).Epoch, Observed: topic.Partitions.Numbers(), Consumers: assigned}
+	all[o.name] = &connector.Assignment{Epoch: o.domainOffsets.current(o.name).Epoch, Observed: topic.Partitions.Numbers(), Consumers: assigned}
 	o.assignment.Store(all)
 	return nil
 }
@@ -158,7 +158,7 @@ func (o *owned) partitionsOf(i int) []int32 {
 
 // sameLog reports whether the offsets lie in the topic with this ID.
 func (o *owned) sameLog(id kadm.TopicID) bool {
-	offsets := o.ledger.current(o.name)
+	offsets := o.domainOffsets.current(o.name)
 	return offsets != nil && offsets.Topic == o.name && string(offsets.TopicID) == string(id[:])
 }
 
@@ -179,12 +179,12 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 			return err
 		}
 		// What START AT or a rewind leaves out is skipped on request.
-		saved := o.ledger.current(o.name)
+		saved := o.domainOffsets.current(o.name)
 		follows := saved == nil && o.partitions.known.follows || saved != nil && saved.Origin == o.version()
 		o.partitions.gaps.skipped(starts, initial, follows && !o.rewinds())
 	}
 	next := &checkpoint.Offsets{
-		Topic: o.name, TopicID: topic.ID[:], Origin: o.version(), Rewind: max(o.config.Rewound.Number, o.ledger.rewind), Consumers: uint64(len(o.consumers)),
+		Topic: o.name, TopicID: topic.ID[:], Origin: o.version(), Rewind: max(o.config.Rewound.Number, o.domainOffsets.rewind), Consumers: uint64(len(o.consumers)),
 	}
 	same, busy := o.sameLog(topic.ID), o.busy()
 	for _, partition := range partitions {
@@ -211,7 +211,7 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 		}
 	}
 	o.partitions.known.remember(topic.ID)
-	return o.ledger.adopt(ctx, next, busy)
+	return o.domainOffsets.adopt(ctx, next, busy)
 }
 
 // version is the start version that the offsets belong to.
@@ -224,15 +224,15 @@ func (o *owned) version() uint64 {
 
 // rewinds reports whether the last REWIND INGESTOR is still to be carried out. A topic that was added behind it has none.
 func (o *owned) rewinds() bool {
-	if offsets := o.ledger.current(o.name); offsets != nil {
+	if offsets := o.domainOffsets.current(o.name); offsets != nil {
 		return offsets.Rewind < o.config.Rewound.Number
 	}
-	return o.ledger.rewind < o.config.Rewound.Number
+	return o.domainOffsets.rewind < o.config.Rewound.Number
 }
 
 // remembered returns the saved positions that count. In another log of the same name everything is new.
 func (o *owned) remembered(id kadm.TopicID) map[int32]int64 {
-	offsets, positions := o.ledger.current(o.name), map[int32]int64{}
+	offsets, positions := o.domainOffsets.current(o.name), map[int32]int64{}
 	if offsets == nil || offsets.Topic != o.name || offsets.Origin != o.version() || o.rewinds() {
 		return positions
 	}
@@ -248,7 +248,7 @@ func (o *owned) remembered(id kadm.TopicID) map[int32]int64 {
 // initial returns the positions of partitions without saved ones: what a rewind says unless a START AT has followed it,
 // the time of the domain where that is paced, what START AT says where nothing was saved since, and otherwise what the client is set to.
 func (o *owned) initial(ctx context.Context, starts, ends map[int32]int64) (map[int32]int64, error) {
-	offsets := o.ledger.current(o.name)
+	offsets := o.domainOffsets.current(o.name)
 	begins := o.origin != nil && (offsets == nil || offsets.Origin != o.origin.Version)
 	rewinds := o.rewinds() && o.version() <= o.config.Rewound.StartVersion
 	switch paced, isPaced := o.clock.(*clock.Paced); {
@@ -295,7 +295,7 @@ func (o *owned) busy() []int32 {
 	return partitions
 }
 
-// start runs a consumer, if it has partitions, from where the ledger says.
+// start runs a consumer, if it has partitions, from the offsets of the domain.
 func (o *owned) start(ctx context.Context, i int, partitions []int32) {
 	if len(partitions) == 0 {
 		return
@@ -318,7 +318,7 @@ func (o *owned) start(ctx context.Context, i int, partitions []int32) {
 func (o *owned) consume(ctx context.Context, partitions []int32) error {
 	m := newMember(o.source)
 	watch := &watch{changed: func(err error) { o.Report(err, retryDelay(1)) }}
-	offsets, at := o.ledger.current(o.name), map[int32]kgo.Offset{}
+	offsets, at := o.domainOffsets.current(o.name), map[int32]kgo.Offset{}
 	for _, partition := range partitions {
 		if index, known := position(offsets, partition); known {
 			at[partition] = kgo.NewOffset().At(offsets.Partitions[index].Next)
@@ -329,7 +329,7 @@ func (o *owned) consume(ctx context.Context, partitions []int32) error {
 		return o.Unavailable(err)
 	}
 	defer client.Close()
-	m.client, m.progress = client, o.ledger
+	m.client, m.progress = client, o.domainOffsets
 	defer o.holding.Watch(m.holds)()
 	m.assigned(ctx, client, map[string][]int32{o.name: partitions})
 	for partition, offset := range at {
@@ -362,7 +362,7 @@ func (o *owned) stop(ctx context.Context) {
 	o.end(all)
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), probeTimeout)
 	defer cancel()
-	if err := o.ledger.flush(last); err != nil {
+	if err := o.domainOffsets.flush(last); err != nil {
 		o.Report(err, 0)
 	}
 }

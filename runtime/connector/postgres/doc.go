@@ -12,7 +12,7 @@
 // snapshot; those of watch.go save, keep the stream alive and look at the slot.
 //
 // Records are counted, because positions in the WAL neither differ nor ascend. State knows a repetition by its offset, so
-// a second reading must number each change as the first did. The ledger holds the mark up to which all is settled.
+// a second reading must number each change as the first did. The bookmark holds the mark up to which all is settled.
 //
 // The snapshot has no transaction of its own. Each key ends with the right row through these rules:
 //

@@ -56,7 +56,7 @@ func (s *session) run(ctx context.Context) error {
 	if err := s.start(ctx); err != nil {
 		return err
 	}
-	at := s.ledger.current()
+	at := s.bookmark.current()
 	s.at = mark{at.Position, at.Changes, at.Next}
 	s.loading.Store(true)
 	tables, err := s.list(ctx)
@@ -90,8 +90,8 @@ func (s *session) run(ctx context.Context) error {
 func (s *session) close(ctx context.Context) {
 	s.waitFor("")
 	if s.stream != nil {
-		if s.ledger.save(context.WithoutCancel(ctx), lastSave) == nil {
-			_ = s.stream.confirm(s.ledger.confirmed.Load(), false) // the next session does it too
+		if s.bookmark.save(context.WithoutCancel(ctx), lastSave) == nil {
+			_ = s.stream.confirm(s.bookmark.confirmed.Load(), false) // the next session does it too
 		}
 		s.stream.close()
 	}
@@ -106,14 +106,14 @@ func (s *session) skip(err error) error {
 	if !unpublished && !errors.Is(err, failure.CodeUnfitTable) {
 		return err
 	}
-	at, reason := s.ledger.current(), "the slot has changes from a time without publication '"+s.plan.Publication+"'"
+	at, reason := s.bookmark.current(), "the slot has changes from a time without publication '"+s.plan.Publication+"'"
 	if !unpublished {
 		reason = err.Error()
 	}
 	switch {
 	case at.Position < at.Asked:
 		at.Position, at.Changes = at.Asked, 0
-		s.ledger.recount(s.plan.Slot, s.config.Rewound.Number, at)
+		s.bookmark.recount(s.plan.Slot, s.config.Rewound.Number, at)
 		s.config.Notices.Gap(0, "the changes up to WAL position "+lsnText(at.Asked)+" are skipped: "+reason)
 		return errors.New("the stream begins again behind changes that cannot be read")
 	case unpublished:
@@ -195,7 +195,7 @@ func (s *session) take(body []byte) error {
 		s.snapshot.unseen = append(s.snapshot.unseen, s.xid)
 	}
 	if answer {
-		return s.stream.confirm(s.ledger.confirmed.Load(), false)
+		return s.stream.confirm(s.bookmark.confirmed.Load(), false)
 	}
 	return err
 }
@@ -278,7 +278,7 @@ func (s *session) launch(ctx context.Context, count int) (err error) {
 		r := &s.records[s.sent+i]
 		s.payloads = append(s.payloads, r.payload)
 		s.positions = append(s.positions, connector.Position{
-			Topic: r.of.name, Partition: connector.NoPartition, Offset: r.offset, Time: time.UnixMicro(r.time), Log: s.ledger.log,
+			Topic: r.of.name, Partition: connector.NoPartition, Offset: r.offset, Time: time.UnixMicro(r.time), Log: s.bookmark.log,
 			Tombstone: r.operation == deleted, Unordered: r.operation == inSnapshot, Properties: operations[r.operation],
 		})
 	}
@@ -336,7 +336,7 @@ func (s *session) collect(all bool) (cause error) {
 
 func (s *session) settle(to mark) {
 	s.config.Progress.SettleTo(0, to.next-1)
-	s.ledger.settle(to)
+	s.bookmark.settle(to)
 }
 
 // waitFor shows what holds the source up; empty for nothing.

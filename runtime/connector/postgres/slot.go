@@ -33,12 +33,12 @@ type server struct {
 	timeline uint32
 }
 
-// start makes the connections, and starts the stream where the ledger stands.
+// start makes the connections, and starts the stream where the bookmark stands.
 func (s *session) start(ctx context.Context) (err error) {
 	limit, cancel := context.WithTimeout(ctx, s.timeout)
 	defer cancel()
-	if s.ledger == nil {
-		if s.ledger, err = loadLedger(limit, s.config.Offsets); err != nil {
+	if s.bookmark == nil {
+		if s.bookmark, err = loadBookmark(limit, s.config.Offsets); err != nil {
 			return err
 		}
 	}
@@ -64,7 +64,7 @@ func (s *session) start(ctx context.Context) (err error) {
 		return unmet(err)
 	}
 	s.backend = taken.PID
-	if s.stream, err = startStream(ctx, taken.Conn, s.plan.Slot, s.plan.Publication, s.ledger.current().Position, s.timeout); err != nil {
+	if s.stream, err = startStream(ctx, taken.Conn, s.plan.Slot, s.plan.Publication, s.bookmark.current().Position, s.timeout); err != nil {
 		return err
 	}
 	// Whoever becomes the owner from now on has to end this stream, and then reads all that it has delivered before any chunk.
@@ -79,7 +79,7 @@ func (s *session) prepareStream(ctx context.Context, conn *pgconn.PgConn, found 
 	if err := s.locate(ctx, conn, found); err != nil {
 		return nil, err
 	}
-	if err := s.ledger.save(ctx, s.timeout); err != nil {
+	if err := s.bookmark.save(ctx, s.timeout); err != nil {
 		return nil, err
 	}
 	if err := conn.SyncConn(ctx); err != nil {
@@ -230,21 +230,21 @@ func (s *session) inspect(ctx context.Context) error {
 	if found.holder == s.backend || s.slotSeen.IsZero() {
 		s.slotSeen = time.Now()
 	}
-	taken := found.holder != 0 && found.holder != s.backend || found.confirmed > s.ledger.confirmed.Load()
+	taken := found.holder != 0 && found.holder != s.backend || found.confirmed > s.bookmark.confirmed.Load()
 	if taken || time.Since(s.slotSeen) > s.timeout {
 		return errors.New("the stream has lost its slot")
 	}
 	return nil
 }
 
-// locate brings the ledger and the slot together, or fails if changes would be skipped.
+// locate brings the bookmark and the slot together, or fails if changes would be skipped.
 func (s *session) locate(ctx context.Context, conn *pgconn.PgConn, found slot) error {
 	row, err := s.command(ctx, conn, "IDENTIFY_SYSTEM")
 	if err != nil {
 		return err
 	}
-	now, at := server{number(row[0]), uint32(number(row[1]))}, s.ledger.current()
-	resumes, rewinds := s.ledger.offsets.Topic == s.plan.Slot, s.config.Rewound.Number > s.ledger.offsets.Rewind
+	now, at := server{number(row[0]), uint32(number(row[1]))}, s.bookmark.current()
+	resumes, rewinds := s.bookmark.offsets.Topic == s.plan.Slot, s.config.Rewound.Number > s.bookmark.offsets.Rewind
 	gap := ""
 	if resumes || found.invalid {
 		if gap, err = s.missing(ctx, conn, now, found, resumes); err != nil {
@@ -255,7 +255,7 @@ func (s *session) locate(ctx context.Context, conn *pgconn.PgConn, found slot) e
 		return s.interrupted(gap)
 	}
 	if resumes && !rewinds && at.Publication == s.plan.Publication {
-		s.ledger.change(func(at *checkpoint.Capture) { at.Timeline = now.timeline })
+		s.bookmark.change(func(at *checkpoint.Capture) { at.Timeline = now.timeline })
 		return nil
 	}
 	if found.invalid {
@@ -278,13 +278,13 @@ func (s *session) locate(ctx context.Context, conn *pgconn.PgConn, found slot) e
 	if rewinds || !s.plan.WithoutSnapshot {
 		next.Asked = max(found.flushed, next.Position)
 	}
-	s.ledger.recount(s.plan.Slot, s.config.Rewound.Number, next)
+	s.bookmark.recount(s.plan.Slot, s.config.Rewound.Number, next)
 	return nil
 }
 
-// missing returns why the slot cannot deliver all that follows the position of the ledger; empty if it can.
+// missing returns why the slot cannot deliver all that follows the position of the bookmark; empty if it can.
 func (s *session) missing(ctx context.Context, conn *pgconn.PgConn, now server, found slot, resumes bool) (string, error) {
-	switch at := s.ledger.current(); {
+	switch at := s.bookmark.current(); {
 	case resumes && at.System != now.system:
 		return "the server is a different one", nil
 	case !found.exists:

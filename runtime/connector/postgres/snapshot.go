@@ -59,7 +59,7 @@ func (s *session) list(ctx context.Context) (tables []checkpoint.CapturedTable, 
 	if err != nil {
 		return nil, err
 	}
-	before, added, changed := s.ledger.current().Tables, false, false
+	before, added, changed := s.bookmark.current().Tables, false, false
 	for _, row := range rows {
 		t := checkpoint.CapturedTable{OID: uint32(number(row[0])), Member: uint32(number(row[1]))}
 		at, known := slices.BinarySearchFunc(before, t.OID, func(t checkpoint.CapturedTable, oid uint32) int { return int(t.OID) - int(oid) })
@@ -87,7 +87,7 @@ func (s *session) list(ctx context.Context) (tables []checkpoint.CapturedTable, 
 		}
 	}
 	if changed || len(tables) != len(before) {
-		s.ledger.change(func(at *checkpoint.Capture) { at.Tables = tables })
+		s.bookmark.change(func(at *checkpoint.Capture) { at.Tables = tables })
 	}
 	s.showSnapshot()
 	return tables, nil
@@ -96,7 +96,7 @@ func (s *session) list(ctx context.Context) (tables []checkpoint.CapturedTable, 
 func undone(t checkpoint.CapturedTable) bool { return !t.Done }
 
 func (s *session) showSnapshot() {
-	at, done := s.ledger.current(), 0
+	at, done := s.bookmark.current(), 0
 	for _, t := range at.Tables {
 		if t.Done {
 			done++
@@ -173,7 +173,7 @@ func (s *session) approach(ctx context.Context) error {
 			return err
 		}
 	}
-	return s.stream.confirm(s.ledger.confirmed.Load(), true)
+	return s.stream.confirm(s.bookmark.confirmed.Load(), true)
 }
 
 // awaitVisible returns when queries see transactions that the stream has delivered. One that waits for a synchronous standby is
@@ -207,7 +207,7 @@ func (s *session) chunk(ctx context.Context) error {
 		return err
 	}
 	s.snapshot.unseen = s.snapshot.unseen[:0]
-	tables := slices.Clone(s.ledger.current().Tables)
+	tables := slices.Clone(s.bookmark.current().Tables)
 	cursor := &tables[slices.IndexFunc(tables, undone)]
 	t, err := s.publish(ctx, cursor.OID)
 	if err != nil {
@@ -232,18 +232,18 @@ func (s *session) chunk(ctx context.Context) error {
 	s.waitFor("")
 	// A chunk that is repeated may have other rows, so no offset is ever given to a second one.
 	s.at.next += int64(len(s.records))
-	s.ledger.change(func(at *checkpoint.Capture) { at.Next = s.at.next })
-	if err := s.ledger.save(ctx, s.timeout); err != nil {
+	s.bookmark.change(func(at *checkpoint.Capture) { at.Next = s.at.next })
+	if err := s.bookmark.save(ctx, s.timeout); err != nil {
 		return err
 	}
 	if err := s.deliver(ctx, true); err != nil {
 		return err
 	}
-	s.ledger.change(func(at *checkpoint.Capture) { at.Tables = tables })
+	s.bookmark.change(func(at *checkpoint.Capture) { at.Tables = tables })
 	if s.settle(s.at); !cursor.Done {
 		return nil // the next chunk waits for this save
 	}
-	if err := s.ledger.save(ctx, s.timeout); err != nil {
+	if err := s.bookmark.save(ctx, s.timeout); err != nil {
 		return err
 	}
 	s.snapshot.pace = pace{}

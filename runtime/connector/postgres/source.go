@@ -30,7 +30,7 @@ type source struct {
 	interval  time.Duration
 
 	admission connector.Admission
-	ledger    *ledger // nil until it is loaded
+	bookmark  *bookmark // nil until it is loaded
 	// impaired tells that the ingestor has yet to hear that the source delivers, and gap is the last interruption that was told.
 	impaired bool
 	gap      string

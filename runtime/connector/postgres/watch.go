@@ -19,13 +19,13 @@ func (s *session) keepSaving(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 			return context.Cause(ctx)
-		case <-s.ledger.moved:
+		case <-s.bookmark.moved:
 		case <-tick.C:
 		}
-		if err := s.ledger.save(ctx, s.timeout); err != nil {
+		if err := s.bookmark.save(ctx, s.timeout); err != nil {
 			return err
 		}
-		if saved := s.ledger.confirmed.Load(); saved != confirmed {
+		if saved := s.bookmark.confirmed.Load(); saved != confirmed {
 			confirmed = saved
 			if err := s.stream.confirm(saved, false); err != nil {
 				return err
@@ -38,7 +38,7 @@ func (s *session) keepSaving(ctx context.Context) error {
 // keepAlive speaks to the server whatever else waits, because it ends a stream that is silent.
 func (s *session) keepAlive(ctx context.Context) error {
 	for clock.Sleep(ctx, s.interval) {
-		if err := s.stream.confirm(s.ledger.confirmed.Load(), true); err != nil {
+		if err := s.stream.confirm(s.bookmark.confirmed.Load(), true); err != nil {
 			return err
 		}
 	}
@@ -78,11 +78,11 @@ func (s *session) checkBacklog(ctx context.Context) error {
 	switch {
 	case err != nil:
 		return err
-	case s.ledger.current().Position >= end:
+	case s.bookmark.current().Position >= end:
 		report(nil)
 		return nil
 	}
 	report([]int32{0})
-	s.ledger.beginLap(end, func() func() { return progress.Lap(0) })
-	return s.stream.confirm(s.ledger.confirmed.Load(), true)
+	s.bookmark.beginLap(end, func() func() { return progress.Lap(0) })
+	return s.stream.confirm(s.bookmark.confirmed.Load(), true)
 }

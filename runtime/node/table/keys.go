@@ -12,7 +12,7 @@ import (
 // spread makes the hash of the index, which reads both of its ends.
 func spread(hash uint32) uint64 { return uint64(hash)<<32 | uint64(hash) }
 
-// rootOf returns where the index has the root of the key of a row, which may be of other rows with the same ledger. It is nil
+// rootOf returns where the index has the root of the key of a row, which may be of other rows with the same state. It is nil
 // for a key without rows.
 func (r *Rows) rootOf(of *Rows, id ID) *uint32 {
 	row := of.At(id)
@@ -30,7 +30,7 @@ func (r *Rows) rootOf(of *Rows, id ID) *uint32 {
 const lookAhead = 64
 
 // Expect prepares the searches for the keys of some rows, in a loop that has come to the one at a place. They may be of any
-// set of the same ledger.
+// set of the same state.
 func (r *Rows) Expect(of *Rows, ids []ID, at int) {
 	if at%lookAhead == 0 {
 		for _, id := range ids[at:min(at+lookAhead, len(ids))] {
@@ -98,7 +98,7 @@ func (r *Rows) splay(root ID, time, serial int64) ID {
 }
 
 // Around returns the last row up to a time and a serial, and the first one behind, among the linked ones with the key of a
-// row of any set of the same ledger.
+// row of any set of the same state.
 func (r *Rows) Around(of *Rows, id ID, time, serial int64) (last, next ID) {
 	return r.around(r.rootOf(of, id), time, serial)
 }

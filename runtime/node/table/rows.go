@@ -22,7 +22,7 @@ type Flags uint8
 const (
 	// Deleted marks a row that deletes its key.
 	Deleted Flags = 1 << iota
-	// Matched marks a left row that has had a partner; see Ledger.Match.
+	// Matched marks a left row that has had a partner; see Shared.Match.
 	Matched
 	// Late marks a row that came behind the horizon.
 	Late
@@ -37,7 +37,7 @@ type Row struct {
 	Time, Arrival int64
 	// Serial is set by Add. It is 0 for an ID without a row.
 	Serial int64
-	// Detail is the offset of a row that has a position; see Ledger.Locate. The owner may use it in other rows.
+	// Detail is the offset of a row that has a position; see Shared.Locate. The owner may use it in other rows.
 	Detail int64
 
 	hash, log, place uint32
@@ -57,7 +57,7 @@ const (
 
 // Rows are those of one layout, in all branches.
 type Rows struct {
-	*Ledger
+	*Shared
 	name   string
 	layout *Layout
 
@@ -76,8 +76,8 @@ type Rows struct {
 }
 
 // NewRows returns an empty set, which is saved under a name.
-func NewRows(ledger *Ledger, name string, layout *Layout) *Rows {
-	return &Rows{Ledger: ledger, name: name, layout: layout, index: dedup.NewIndex(0)}
+func NewRows(shared *Shared, name string, layout *Layout) *Rows {
+	return &Rows{Shared: shared, name: name, layout: layout, index: dedup.NewIndex(0)}
 }
 
 // At returns a row. The pointer is valid as long as the ID.

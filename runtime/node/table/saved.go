@@ -42,15 +42,15 @@ func (l *Layout) savedSchema() *arrow.Schema {
 	return arrow.NewSchema(append(savedHead.Fields(), l.fields...), nil)
 }
 
-// Capture returns what has changed in all sets of the ledger since the previous call, or everything.
-func (l *Ledger) Capture(whole bool, sets ...*Rows) nodestate.Changes {
-	changes := nodestate.Changes{Live: len(l.numbers)}
+// Capture returns what has changed in all sets of the state since the previous call, or everything.
+func (s *Shared) Capture(whole bool, sets ...*Rows) nodestate.Changes {
+	changes := nodestate.Changes{Live: len(s.numbers)}
 	if !whole {
-		changes.Extra = -len(l.ended) - len(l.matched)/2 // each row has at most one of either, which is small beside it
-		changes.AddIntegers(correlate.EndedTable, correlate.SavedEnded, l.ended)
-		changes.AddIntegers(matchedTable, savedMatched, l.matched)
+		changes.Extra = -len(s.ended) - len(s.matched)/2 // each row has at most one of either, which is small beside it
+		changes.AddIntegers(correlate.EndedTable, correlate.SavedEnded, s.ended)
+		changes.AddIntegers(matchedTable, savedMatched, s.matched)
 	}
-	l.captured, l.saved, l.ended, l.matched = true, l.serial, nil, nil
+	s.captured, s.saved, s.ended, s.matched = true, s.serial, nil, nil
 	var cited []int32
 	for _, r := range sets {
 		var c *capture
@@ -62,7 +62,7 @@ func (l *Ledger) Capture(whole bool, sets ...*Rows) nodestate.Changes {
 			if c == nil {
 				c = newCapture(r, expected)
 			}
-			if use := &l.branches[row.branch]; use.ordinal == 0 {
+			if use := &s.branches[row.branch]; use.ordinal == 0 {
 				use.ordinal, cited = 1, append(cited, row.branch)
 			}
 			if c.add(r, row); c.full(r) {
@@ -87,7 +87,7 @@ func (l *Ledger) Capture(whole bool, sets ...*Rows) nodestate.Changes {
 	}
 	keys := make([]*branch.Key, len(cited))
 	for i, number := range cited {
-		keys[i], l.branches[number].ordinal = l.branches[number].key, 0
+		keys[i], s.branches[number].ordinal = s.branches[number].key, 0
 	}
 	branch.Cite(&changes, keys)
 	return changes
@@ -148,7 +148,7 @@ func (c *capture) addTo(changes *nodestate.Changes, r *Rows) {
 	})
 }
 
-// Restoring collects the saved rows of the sets of one ledger.
+// Restoring collects the saved rows of the sets of one state.
 type Restoring struct {
 	shapes         map[string]*arrow.Schema
 	tables         map[string][]nodestate.Table
@@ -256,8 +256,8 @@ func (t *Table) Restore(from *Restoring, cited *branch.Cited) {
 }
 
 // Succeed prepares for another owner, whose first capture is whole.
-func (l *Ledger) Succeed(sets ...*Rows) {
-	l.captured, l.saved, l.ended, l.matched = false, 0, nil, nil
+func (s *Shared) Succeed(sets ...*Rows) {
+	s.captured, s.saved, s.ended, s.matched = false, 0, nil, nil
 	for _, r := range sets {
 		r.unsaved = Queue{}
 	}

@@ -29,8 +29,8 @@ type Table struct {
 const DeletionMemory, CommitPause = time.Hour, time.Second
 
 // NewTable returns an empty table.
-func NewTable(ledger *Ledger, layout *Layout, versions bool) *Table {
-	return &Table{Rows: NewRows(ledger, correlate.SideTables[correlate.Right], layout), versions: versions, oldest: math.MaxInt64, expired: math.MinInt64}
+func NewTable(shared *Shared, layout *Layout, versions bool) *Table {
+	return &Table{Rows: NewRows(shared, correlate.SideTables[correlate.Right], layout), versions: versions, oldest: math.MaxInt64, expired: math.MinInt64}
 }
 
 // Put links a new row, unless its key has a newer one. It returns the one of the two that does not count, which the caller
@@ -86,7 +86,7 @@ func (t *Table) noteDeletion(id ID, row *Row) {
 	t.uncommitted[row.log-1].Push(t.Rows, row.Detail, id)
 }
 
-// Find returns the row that counts at a time for the key of a row of any set of the same ledger. It returns 0 if there is
+// Find returns the row that counts at a time for the key of a row of any set of the same state. It returns 0 if there is
 // none, or if that is a deletion.
 func (t *Table) Find(of *Rows, id ID, time int64) ID {
 	if !t.versions {

@@ -95,7 +95,7 @@ func newSubject(t *testing.T, m mode, seed uint64) *subject {
 
 func (s *subject) open() {
 	s.branches = branch.NewRegistry(&revision.Branch{Name: "by_tenant"}, &revision.Schema{Fields: []revision.Field{number}})
-	s.table, s.chain = NewTable(&Ledger{}, testLayout, s.versions), nil
+	s.table, s.chain = NewTable(&Shared{}, testLayout, s.versions), nil
 	s.table.Dated = s.dated
 }
 
@@ -304,7 +304,7 @@ func (s *subject) check() {
 
 // checkSearches asks for the row as of a time, and for the range behind that time, as the left side of a join does.
 func (s *subject) checkSearches() {
-	left, probes := NewRows(s.table.Ledger, "left", testLayout), make([]plainRow, 4+s.keys/16)
+	left, probes := NewRows(s.table.Shared, "left", testLayout), make([]plainRow, 4+s.keys/16)
 	for i := range probes {
 		probes[i] = s.draw()
 	}

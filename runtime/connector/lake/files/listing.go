@@ -33,9 +33,9 @@ type round struct {
 
 // list finds the files that are neither finished nor open.
 func (s *source) list(ctx context.Context) (*found, error) {
-	l, now := s.ledger, &found{Listing: s.config.Progress.List(), began: time.Now()}
+	t, now := s.tracker, &found{Listing: s.config.Progress.List(), began: time.Now()}
 	open, waiting, matched := map[digest]bool{}, map[digest]time.Time{}, false
-	for _, f := range l.open {
+	for _, f := range t.open {
 		open[f.digest], now.busy = true, now.busy || !f.ended
 	}
 	err := s.store.List(ctx, s.below, func(object storage.Object) {
@@ -44,7 +44,7 @@ func (s *source) list(ctx context.Context) (*found, error) {
 			return
 		}
 		d := digestOf(object.Name, object.Version)
-		if matched = true; l.see(d) || open[d] || len(now.files)+len(waiting) > mostFiles {
+		if matched = true; t.see(d) || open[d] || len(now.files)+len(waiting) > mostFiles {
 			return
 		}
 		if s.local && s.plan.Every > 0 {
@@ -62,7 +62,7 @@ func (s *source) list(ctx context.Context) (*found, error) {
 	if err != nil {
 		return nil, err
 	}
-	l.listed(now.began)
+	t.listed(now.began)
 	slices.SortFunc(now.files, func(a, b storage.Object) int { return strings.Compare(a.Name, b.Name) })
 	s.waiting, s.unread = waiting, len(now.files)
 	if now.busy = now.busy || len(now.files) > 0; now.busy {
@@ -83,7 +83,7 @@ func (s *source) endRound(now, before *found, missed bool) {
 		whole = before
 	}
 	if whole != nil && !missed {
-		s.rounds = append(s.rounds, round{whole.Listing, s.ledger.next, !now.unsure && !now.busy})
+		s.rounds = append(s.rounds, round{whole.Listing, s.tracker.next, !now.unsure && !now.busy})
 	}
 	now.files = nil
 	s.advance()
@@ -91,24 +91,24 @@ func (s *source) endRound(now, before *found, missed bool) {
 
 // advance tells the progress what is settled. Rows in no order of time count only with their whole listing.
 func (s *source) advance() {
-	l := s.ledger
+	t := s.tracker
 	if s.plan.InTimeOrder {
-		s.config.Progress.SettleTo(0, l.committed()-1)
+		s.config.Progress.SettleTo(0, t.committed()-1)
 	}
-	for ; len(s.rounds) > 0 && l.committed() >= s.rounds[0].end; s.rounds = s.rounds[1:] {
+	for ; len(s.rounds) > 0 && t.committed() >= s.rounds[0].end; s.rounds = s.rounds[1:] {
 		s.config.Progress.SettleTo(0, s.rounds[0].end-1)
-		s.rounds[0].Read(s.rounds[0].quiet, len(l.open)+s.unread > 0)
+		s.rounds[0].Read(s.rounds[0].quiet, len(t.open)+s.unread > 0)
 		s.recovered(delivering)
 	}
 }
 
 // describe shows how far the source has come.
 func (s *source) describe(finished bool) {
-	l := s.ledger
-	text := fmt.Sprintf("%d read, %d to read", len(l.finished), len(l.open)+s.unread+len(s.waiting))
+	t := s.tracker
+	text := fmt.Sprintf("%d read, %d to read", len(t.finished), len(t.open)+s.unread+len(s.waiting))
 	if finished {
-		text = fmt.Sprintf("%d read, finished", len(l.finished))
+		text = fmt.Sprintf("%d read, finished", len(t.finished))
 	}
 	s.config.Notices.Show("files", text)
-	s.held.Store(int64(cap(s.buffer) + digestBytes*(len(l.finished)+len(s.waiting)+s.unread)))
+	s.held.Store(int64(cap(s.buffer) + digestBytes*(len(t.finished)+len(s.waiting)+s.unread)))
 }

@@ -16,8 +16,8 @@ import (
 
 // readAll reads the rest of the open files, and those of a listing. missed tells of one that has changed before its first record.
 func (s *source) readAll(ctx context.Context, now *found) (missed bool, _ error) {
-	l := s.ledger
-	for _, f := range slices.Clone(l.open) {
+	t := s.tracker
+	for _, f := range slices.Clone(t.open) {
 		if f.ended {
 			continue
 		}
@@ -29,10 +29,10 @@ func (s *source) readAll(ctx context.Context, now *found) (missed bool, _ error)
 		}
 	}
 	for _, object := range now.files {
-		if len(l.finished)+len(l.open) >= mostFiles {
+		if len(t.finished)+len(t.open) >= mostFiles {
 			return false, &failure.TooManyFiles{Limit: mostFiles}
 		}
-		f := l.begin(object)
+		f := t.begin(object)
 		s.unread--
 		if err := s.read(ctx, f); err != nil {
 			return false, err
@@ -75,7 +75,7 @@ func (s *source) read(ctx context.Context, f *openFile) error {
 			err = nil
 		}
 		if err == nil {
-			s.ledger.end(f)
+			s.tracker.end(f)
 		}
 		return err
 	}
@@ -94,7 +94,7 @@ func (s *source) lose(ctx context.Context, f *openFile) error {
 		}
 	}
 	f.lost = true
-	s.ledger.pass(f.First + f.sent)
+	s.tracker.pass(f.First + f.sent)
 	return nil
 }
 
@@ -115,7 +115,7 @@ func (s *source) deliver(ctx context.Context, f *openFile, group file.Group, dam
 		}
 		count := min(max(room, s.most), len(group.Lines))
 		part := &connector.FilePart{Path: f.Name, Lines: group.Lines[:count], Unordered: !s.plan.InTimeOrder, Patient: s.inFlight.Ahead, Damage: damage}
-		payloads := connector.Payloads{File: part, Log: s.ledger.log, Offset: f.First + f.sent, Arrived: time.Now().UnixNano()}
+		payloads := connector.Payloads{File: part, Log: s.tracker.log, Offset: f.First + f.sent, Arrived: time.Now().UnixNano()}
 		if group.Record != nil {
 			payloads.Record = group.Record.NewSlice(0, int64(count))
 		} else {
@@ -147,7 +147,7 @@ func (s *source) collect(all bool) (cause error) {
 		}
 	})
 	if done > 0 {
-		s.ledger.settle(done)
+		s.tracker.settle(done)
 		s.advance()
 	}
 	if done > 0 && cause == nil {

@@ -43,7 +43,7 @@ type source struct {
 	local bool
 
 	admission connector.Admission
-	ledger    *ledger // nil until it is loaded
+	tracker   *fileTracker // nil until it is loaded
 	saved     time.Time
 	inFlight  *connector.InFlight
 	// most bounds the records of a group.
@@ -118,11 +118,11 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	defer s.config.Holding.Watch(s.held.Load)()
 	for {
 		failed, err := s.follow(ctx)
-		if s.ledger != nil {
+		if s.tracker != nil {
 			_ = s.collect(true) // what has not succeeded comes again
-			s.ledger.retreat()
+			s.tracker.retreat()
 			last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastSave)
-			_ = s.ledger.save(last) // or else settled records come again too
+			_ = s.tracker.save(last) // or else settled records come again too
 			cancel()
 		}
 		if ctx.Err() != nil || !s.fail(ctx, failed, err) {
@@ -156,8 +156,8 @@ func (s *source) recovered(from trouble) {
 
 // follow lists and reads until something fails.
 func (s *source) follow(ctx context.Context) (_ trouble, err error) {
-	if s.ledger == nil {
-		if s.ledger, err = loadLedger(ctx, s.config.Offsets, s.config.Rewound.Number); err != nil {
+	if s.tracker == nil {
+		if s.tracker, err = loadFileTracker(ctx, s.config.Offsets, s.config.Rewound.Number); err != nil {
 			return listing, err
 		}
 	}
@@ -228,5 +228,5 @@ func (s *source) save(ctx context.Context) error {
 	defer cancel()
 	s.saved = time.Now()
 	s.describe(false)
-	return s.ledger.save(limit)
+	return s.tracker.save(limit)
 }

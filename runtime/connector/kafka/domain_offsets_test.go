@@ -22,23 +22,23 @@ func (d *slowDisk) Save(ctx context.Context, offsets *checkpoint.Offsets) error 
 	return d.saved.Save(ctx, offsets)
 }
 
-func TestConsumersShareWritesOfTheLedger(t *testing.T) {
+func TestConsumersShareWritesOfTheDomainOffsets(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const consumers = 8
 		disk := &slowDisk{saved: saved{offsets: &checkpoint.Offsets{}}, open: make(chan struct{})}
 		for partition := range int32(consumers) {
 			disk.offsets.Partitions = append(disk.offsets.Partitions, checkpoint.PartitionOffset{Partition: partition})
 		}
-		l, err := newLedger(t.Context(), disk, "")
+		d, err := newDomainOffsets(t.Context(), disk, "")
 		require.NoError(t, err)
 		done := make(chan error, consumers)
 		for partition := range int32(consumers) {
-			go func() { done <- l.commit(t.Context(), []*kgo.Record{{Partition: partition, Offset: 4}}) }()
+			go func() { done <- d.commit(t.Context(), []*kgo.Record{{Partition: partition, Offset: 4}}) }()
 			synctest.Wait()
 		}
 		limit, cancel := context.WithTimeout(t.Context(), commitTimeout)
 		defer cancel()
-		require.ErrorIs(t, l.commit(limit, nil), context.DeadlineExceeded, "the wait for another's write has a bound")
+		require.ErrorIs(t, d.commit(limit, nil), context.DeadlineExceeded, "the wait for another's write has a bound")
 		require.Empty(t, done, "no commit returns before it is durable")
 
 		close(disk.open)

@@ -22,7 +22,7 @@ const (
 	memory    = 24 * time.Hour
 	// entryBytes is the size of an entry of checkpoint.Files.Digests, and forgotten the time in one that ends its digest.
 	entryBytes, forgotten = 24, -1
-	// slack is the number of writes and of outdated entries after which even a small ledger is written whole.
+	// slack is the number of writes and of outdated entries after which even a small tracker is written whole.
 	slack = 1024
 )
 
@@ -57,8 +57,8 @@ func (f *openFile) object() storage.Object {
 	return storage.Object{Name: f.Name, Version: f.Version, Size: f.Size}
 }
 
-// ledger holds what is read, and saves it. It belongs to the goroutine of the source.
-type ledger struct {
+// fileTracker knows which files are read and how far, and saves that. It belongs to the goroutine of the source.
+type fileTracker struct {
 	store    connector.OffsetStore
 	log      *ack.Log
 	rewind   uint64
@@ -74,95 +74,95 @@ type ledger struct {
 	writes, entries int
 }
 
-// loadLedger goes on with what was saved, and carries out a REWIND that is due.
-func loadLedger(ctx context.Context, store connector.OffsetStore, rewind uint64) (*ledger, error) {
+// loadFileTracker goes on with what was saved, and carries out a REWIND that is due.
+func loadFileTracker(ctx context.Context, store connector.OffsetStore, rewind uint64) (*fileTracker, error) {
 	saved, err := store.Load(ctx)
 	if err != nil {
 		return nil, err
 	}
-	l := &ledger{store: store, log: &ack.Log{}, rewind: rewind, finished: map[digest]sighting{}}
+	t := &fileTracker{store: store, log: &ack.Log{}, rewind: rewind, finished: map[digest]sighting{}}
 	switch {
 	case saved == nil || saved.Files == nil:
-		l.log.ID = xxh3.HashString(rand.Text())
+		t.log.ID = xxh3.HashString(rand.Text())
 	case saved.Rewind < rewind:
-		l.log.ID, l.next, l.changed = saved.Files.Log, saved.Files.Next, true
+		t.log.ID, t.next, t.changed = saved.Files.Log, saved.Files.Next, true
 		for _, f := range saved.Files.Open {
-			l.pass(f.First + f.Settled)
+			t.pass(f.First + f.Settled)
 		}
 	default:
-		l.log.ID, l.next, l.rewind = saved.Files.Log, saved.Files.Next, saved.Rewind
-		if err := l.restore(saved.Files); err != nil {
+		t.log.ID, t.next, t.rewind = saved.Files.Log, saved.Files.Next, saved.Rewind
+		if err := t.restore(saved.Files); err != nil {
 			return nil, err
 		}
 	}
-	l.log.Open(l.committed())
-	return l, nil
+	t.log.Open(t.committed())
+	return t, nil
 }
 
-func (l *ledger) restore(saved *checkpoint.Files) error {
+func (t *fileTracker) restore(saved *checkpoint.Files) error {
 	if len(saved.Digests)%entryBytes != 0 {
 		return &failure.CorruptRecord{Record: "the digests of files", Reason: "the last one is cut short"}
 	}
 	for entry := range slices.Chunk(saved.Digests, entryBytes) {
 		if absent := int64(binary.LittleEndian.Uint64(entry[len(digest{}):])); absent == forgotten {
-			delete(l.finished, digest(entry))
+			delete(t.finished, digest(entry))
 		} else {
-			l.finished[digest(entry)] = sighting{absent: absent}
+			t.finished[digest(entry)] = sighting{absent: absent}
 		}
 	}
 	for _, f := range saved.Open {
-		l.open = append(l.open, &openFile{OpenFile: f, digest: digestOf(f.Name, f.Version), sent: f.Settled})
+		t.open = append(t.open, &openFile{OpenFile: f, digest: digestOf(f.Name, f.Version), sent: f.Settled})
 	}
 	return nil
 }
 
 // pass makes the next file begin behind the offsets that may have been delivered from one on, whatever the clock says.
-func (l *ledger) pass(offset int64) {
+func (t *fileTracker) pass(offset int64) {
 	const delivered = 1 << 32 // more than can be on their way
-	l.next = max(l.next, min(offset+delivered, time.Now().UnixNano()))
-	if l.next <= offset {
-		l.next = offset + delivered
+	t.next = max(t.next, min(offset+delivered, time.Now().UnixNano()))
+	if t.next <= offset {
+		t.next = offset + delivered
 	}
 }
 
 // committed returns the offset of the first record that is not settled.
-func (l *ledger) committed() int64 {
-	if len(l.open) == 0 {
-		return l.next
+func (t *fileTracker) committed() int64 {
+	if len(t.open) == 0 {
+		return t.next
 	}
-	return l.open[0].First + l.open[0].Settled
+	return t.open[0].First + t.open[0].Settled
 }
 
 // see notes that the present listing has a version, and reports whether it is finished.
-func (l *ledger) see(d digest) bool {
-	was, finished := l.finished[d]
+func (t *fileTracker) see(d digest) bool {
+	was, finished := t.finished[d]
 	if finished {
-		l.finished[d] = sighting{listing: l.listing + 1}
+		t.finished[d] = sighting{listing: t.listing + 1}
 	}
 	if was.absent != 0 {
-		l.note(d, 0)
+		t.note(d, 0)
 	}
 	return finished
 }
 
 // listed ends a listing that is complete. What it lacks is absent.
-func (l *ledger) listed(now time.Time) {
-	l.listing++
-	for d, was := range l.finished {
+func (t *fileTracker) listed(now time.Time) {
+	t.listing++
+	for d, was := range t.finished {
 		switch {
-		case was.listing == l.listing:
+		case was.listing == t.listing:
 		case was.absent == 0:
-			l.finished[d] = sighting{absent: now.Unix()}
-			l.note(d, now.Unix())
+			t.finished[d] = sighting{absent: now.Unix()}
+			t.note(d, now.Unix())
 		case now.Sub(time.Unix(was.absent, 0)) >= memory:
-			delete(l.finished, d)
-			l.note(d, forgotten)
+			delete(t.finished, d)
+			t.note(d, forgotten)
 		}
 	}
 }
 
-func (l *ledger) note(d digest, absent int64) {
-	l.changes, l.changed = appendEntry(l.changes, d, absent), true
+func (t *fileTracker) note(d digest, absent int64) {
+	t.changes, t.changed = appendEntry(t.changes, d, absent), true
 }
 
 func appendEntry(to []byte, d digest, absent int64) []byte {
@@ -170,65 +170,65 @@ func appendEntry(to []byte, d digest, absent int64) []byte {
 }
 
 // begin gives a file its offsets. All files before it have ended.
-func (l *ledger) begin(object storage.Object) *openFile {
+func (t *fileTracker) begin(object storage.Object) *openFile {
 	f := &openFile{digest: digestOf(object.Name, object.Version), untouched: true, OpenFile: checkpoint.OpenFile{
-		Name: object.Name, Version: object.Version, Size: object.Size, First: max(l.next, time.Now().UnixNano()),
+		Name: object.Name, Version: object.Version, Size: object.Size, First: max(t.next, time.Now().UnixNano()),
 	}}
-	l.open, l.changed = append(l.open, f), true
+	t.open, t.changed = append(t.open, f), true
 	return f
 }
 
 // end notes that a file has no further record.
-func (l *ledger) end(f *openFile) {
-	f.ended, l.next = true, max(l.next, f.First+f.sent)
-	l.settle(0)
+func (t *fileTracker) end(f *openFile) {
+	f.ended, t.next = true, max(t.next, f.First+f.sent)
+	t.settle(0)
 }
 
 // settle takes the success of the oldest records that are on their way.
-func (l *ledger) settle(records int64) {
-	for len(l.open) > 0 {
-		f := l.open[0]
+func (t *fileTracker) settle(records int64) {
+	for len(t.open) > 0 {
+		f := t.open[0]
 		own := min(records, f.sent-f.Settled)
-		f.Settled, records, l.changed = f.Settled+own, records-own, l.changed || own > 0
+		f.Settled, records, t.changed = f.Settled+own, records-own, t.changed || own > 0
 		if !f.ended || f.Settled < f.sent {
 			return
 		}
-		if l.open, l.changed = l.open[1:], true; !f.lost {
-			l.finished[f.digest] = sighting{}
-			l.note(f.digest, 0)
+		if t.open, t.changed = t.open[1:], true; !f.lost {
+			t.finished[f.digest] = sighting{}
+			t.note(f.digest, 0)
 		}
 	}
 }
 
 // retreat makes all records that are not settled come again.
-func (l *ledger) retreat() {
-	for _, f := range l.open {
+func (t *fileTracker) retreat() {
+	for _, f := range t.open {
 		f.sent, f.ended, f.lost = f.Settled, false, false
 	}
 }
 
-// save returns when what the ledger holds is durable. Only then may state forget the settled records.
-func (l *ledger) save(ctx context.Context) error {
-	if !l.changed {
+// save returns when what the tracker holds is durable. Only then may state forget the settled records.
+func (t *fileTracker) save(ctx context.Context) error {
+	if !t.changed {
 		return nil
 	}
-	files := &checkpoint.Files{Log: l.log.ID, Next: l.next, Digests: l.changes, Follows: true}
-	for _, f := range l.open {
+	files := &checkpoint.Files{Log: t.log.ID, Next: t.next, Digests: t.changes, Follows: true}
+	for _, f := range t.open {
 		files.Open = append(files.Open, f.OpenFile)
 	}
-	writes, entries := l.writes+1, l.entries+len(l.changes)/entryBytes
-	if writes == 1 || writes > slack+len(l.finished)/32 || entries > slack+2*len(l.finished) {
-		writes, entries = 1, len(l.finished)
+	writes, entries := t.writes+1, t.entries+len(t.changes)/entryBytes
+	if writes == 1 || writes > slack+len(t.finished)/32 || entries > slack+2*len(t.finished) {
+		writes, entries = 1, len(t.finished)
 		files.Digests, files.Follows = make([]byte, 0, entries*entryBytes), false
-		for d, seen := range l.finished {
+		for d, seen := range t.finished {
 			files.Digests = appendEntry(files.Digests, d, seen.absent)
 		}
 	}
-	l.writes, l.changes = 0, nil // nobody knows what the store has after a failure
-	if err := l.store.Save(ctx, &checkpoint.Offsets{Rewind: l.rewind, Files: files}); err != nil {
+	t.writes, t.changes = 0, nil // nobody knows what the store has after a failure
+	if err := t.store.Save(ctx, &checkpoint.Offsets{Rewind: t.rewind, Files: files}); err != nil {
 		return err
 	}
-	l.writes, l.entries, l.changed = writes, entries, false
-	l.log.Committed.Store(l.committed())
+	t.writes, t.entries, t.changed = writes, entries, false
+	t.log.Committed.Store(t.committed())
 	return nil
 }

@@ -6,8 +6,8 @@ import (
 	"nervix/runtime/branch"
 )
 
-// Ledger is what the rows of one state share. The zero value has none.
-type Ledger struct {
+// Shared is what all sets of rows of one state have in common. The zero value has no rows.
+type Shared struct {
 	serial int64 // of the latest row
 
 	// branches are pinned. Rows name them by their places, which numbers has. Those in emptied may have no row any more.
@@ -27,6 +27,9 @@ type Ledger struct {
 	ended, matched []int64
 }
 
+// Ledger is another name for Shared.
+type Ledger = Shared
+
 type branchUse struct {
 	key  *branch.Key
 	rows int
@@ -41,81 +44,81 @@ type log struct {
 }
 
 // Serial returns that of the latest row. Serials ascend from 1 in the order of arrival.
-func (l *Ledger) Serial() int64 { return l.serial }
+func (s *Shared) Serial() int64 { return s.serial }
 
-func (l *Ledger) enter(key *branch.Key) int32 {
-	number, known := l.numbers[key]
+func (s *Shared) enter(key *branch.Key) int32 {
+	number, known := s.numbers[key]
 	if known {
 		return number
 	}
-	if last := len(l.free) - 1; last >= 0 {
-		number, l.free = l.free[last], l.free[:last]
+	if last := len(s.free) - 1; last >= 0 {
+		number, s.free = s.free[last], s.free[:last]
 	} else {
-		number, l.branches = int32(len(l.branches)), append(l.branches, branchUse{})
+		number, s.branches = int32(len(s.branches)), append(s.branches, branchUse{})
 	}
-	if l.numbers == nil {
-		l.numbers = map[*branch.Key]int32{}
+	if s.numbers == nil {
+		s.numbers = map[*branch.Key]int32{}
 	}
 	key.Pin()
-	l.numbers[key], l.branches[number], l.emptied = number, branchUse{key: key, used: true}, append(l.emptied, number)
+	s.numbers[key], s.branches[number], s.emptied = number, branchUse{key: key, used: true}, append(s.emptied, number)
 	return number
 }
 
 // Settle ends a change: it unpins the branches without rows. They must live until the results of their last rows are stored.
-func (l *Ledger) Settle() {
-	for _, number := range l.emptied {
-		if use := &l.branches[number]; use.used && use.rows == 0 {
+func (s *Shared) Settle() {
+	for _, number := range s.emptied {
+		if use := &s.branches[number]; use.used && use.rows == 0 {
 			use.key.Unpin()
-			delete(l.numbers, use.key)
-			*use, l.free = branchUse{}, append(l.free, number)
+			delete(s.numbers, use.key)
+			*use, s.free = branchUse{}, append(s.free, number)
 		}
 	}
-	if l.emptied = l.emptied[:0]; len(l.numbers) == 0 && len(l.branches) > chunkRows {
-		l.branches, l.numbers, l.free, l.emptied = nil, nil, nil, nil
+	if s.emptied = s.emptied[:0]; len(s.numbers) == 0 && len(s.branches) > chunkRows {
+		s.branches, s.numbers, s.free, s.emptied = nil, nil, nil, nil
 	}
 }
 
 // Pinned returns the number of branches that have rows.
-func (l *Ledger) Pinned() int { return len(l.numbers) }
+func (s *Shared) Pinned() int { return len(s.numbers) }
 
 // Evicted lists the branches that have ended and still have rows.
-func (l *Ledger) Evicted() []*branch.Key { return branch.Ended(l.numbers) }
+func (s *Shared) Evicted() []*branch.Key { return branch.Ended(s.numbers) }
 
 // Discard unpins the branches of a state that is not used any more.
-func (l *Ledger) Discard() {
-	for key := range l.numbers {
+func (s *Shared) Discard() {
+	for key := range s.numbers {
 		key.Unpin()
 	}
-	l.numbers = nil
+	s.numbers = nil
 }
 
-func (l *Ledger) logNumber(id uint64) uint32 {
-	if l.lastLog > 0 && l.logs[l.lastLog-1].id == id {
-		return l.lastLog
+func (s *Shared) logNumber(id uint64) uint32 {
+	if s.lastLog > 0 && s.logs[s.lastLog-1].id == id {
+		return s.lastLog
 	}
-	if l.lastLog = l.logNumbers[id]; l.lastLog == 0 {
-		if l.logNumbers == nil {
-			l.logNumbers = map[uint64]uint32{}
+	if s.lastLog = s.logNumbers[id]; s.lastLog == 0 {
+		if s.logNumbers == nil {
+			s.logNumbers = map[uint64]uint32{}
 		}
-		l.logs = append(l.logs, log{id: id})
-		l.lastLog = uint32(len(l.logs))
-		l.logNumbers[id] = l.lastLog
+		s.logs = append(s.logs, log{id: id})
+		s.lastLog = uint32(len(s.logs))
+		s.logNumbers[id] = s.lastLog
 	}
-	return l.lastLog
+	return s.lastLog
 }
 
 // Locate gives a row of a table its position.
-func (l *Ledger) Locate(row *Row, at ack.Position) {
+func (s *Shared) Locate(row *Row, at ack.Position) {
 	if at.Log != nil {
-		row.log, row.Detail = l.logNumber(at.Log.ID), at.Offset
-		l.logs[row.log-1].source = at.Log
+		row.log, row.Detail = s.logNumber(at.Log.ID), at.Offset
+		s.logs[row.log-1].source = at.Log
 	}
 }
 
 // Match gives a row the flag Matched.
-func (l *Ledger) Match(row *Row) {
-	if row.Flags&Matched == 0 && row.Serial <= l.saved {
-		l.matched = append(l.matched, int64(l.branches[row.branch].key.Life()), row.Serial)
+func (s *Shared) Match(row *Row) {
+	if row.Flags&Matched == 0 && row.Serial <= s.saved {
+		s.matched = append(s.matched, int64(s.branches[row.branch].key.Life()), row.Serial)
 	}
 	row.Flags |= Matched
 }

@@ -28,9 +28,9 @@ func (g groupProgress) commit(ctx context.Context, records []*kgo.Record) error 
 
 func (g groupProgress) mark(records []*kgo.Record) { g.client.MarkCommitRecords(records...) }
 
-// ledger holds the offsets of a source whose domain owns them. Its consumers share it. The lock is never held
+// domainOffsets holds the offsets of a source whose domain owns them. Its consumers share it. The lock is never held
 // over a write: what they finish during one is saved together by the next.
-type ledger struct {
+type domainOffsets struct {
 	keeper  connector.OffsetStore
 	writing chan struct{} // has an element during a write
 	saved   uint64        // the marks that are durable; it belongs to the writer
@@ -44,60 +44,60 @@ type ledger struct {
 	marks   uint64                         // counts the advances of the offsets
 }
 
-func newLedger(ctx context.Context, keeper connector.OffsetStore, topics ...string) (*ledger, error) {
-	l := &ledger{keeper: keeper, writing: make(chan struct{}, 1), topics: topics, offsets: map[string]*checkpoint.Offsets{}}
+func newDomainOffsets(ctx context.Context, keeper connector.OffsetStore, topics ...string) (*domainOffsets, error) {
+	d := &domainOffsets{keeper: keeper, writing: make(chan struct{}, 1), topics: topics, offsets: map[string]*checkpoint.Offsets{}}
 	saved, err := keeper.Load(ctx)
 	if saved != nil {
 		first := *saved
 		if first.Others = nil; len(topics) == 1 {
-			l.offsets[topics[0]] = &first // those of another topic still tell that the ingestor has read before
+			d.offsets[topics[0]] = &first // those of another topic still tell that the ingestor has read before
 		}
 		for _, offsets := range append([]checkpoint.Offsets{first}, saved.Others...) {
-			l.offsets[offsets.Topic] = &offsets
-			l.rewind = max(l.rewind, offsets.Rewind)
+			d.offsets[offsets.Topic] = &offsets
+			d.rewind = max(d.rewind, offsets.Rewind)
 		}
 	}
-	return l, err
+	return d, err
 }
 
 // commit saves the offsets behind the records. When it fails, they stay marked.
-func (l *ledger) commit(ctx context.Context, records []*kgo.Record) error {
-	l.mark(records)
-	return l.flush(ctx)
+func (d *domainOffsets) commit(ctx context.Context, records []*kgo.Record) error {
+	d.mark(records)
+	return d.flush(ctx)
 }
 
-func (l *ledger) mark(records []*kgo.Record) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
+func (d *domainOffsets) mark(records []*kgo.Record) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	if len(records) > 0 { // a consumer has one topic
-		l.offsets[records[0].Topic] = advance(l.offsets[records[0].Topic], records)
+		d.offsets[records[0].Topic] = advance(d.offsets[records[0].Topic], records)
 	}
-	l.marks++
+	d.marks++
 }
 
 // flush returns when what is marked now is saved.
-func (l *ledger) flush(ctx context.Context) error {
-	l.mu.Lock()
-	wanted := l.marks
-	l.mu.Unlock()
-	return l.write(ctx, func() error {
-		if l.saved >= wanted {
+func (d *domainOffsets) flush(ctx context.Context) error {
+	d.mu.Lock()
+	wanted := d.marks
+	d.mu.Unlock()
+	return d.write(ctx, func() error {
+		if d.saved >= wanted {
 			return nil
 		}
-		offsets, marks := l.record(nil)
-		err := l.keeper.Save(ctx, offsets)
+		offsets, marks := d.record(nil)
+		err := d.keeper.Save(ctx, offsets)
 		if err == nil {
-			l.saved = marks
+			d.saved = marks
 		}
 		return err
 	})
 }
 
 // write runs one write at a time; the context ends the wait for others.
-func (l *ledger) write(ctx context.Context, save func() error) error {
+func (d *domainOffsets) write(ctx context.Context, save func() error) error {
 	select {
-	case l.writing <- struct{}{}:
-		defer func() { <-l.writing }()
+	case d.writing <- struct{}{}:
+		defer func() { <-d.writing }()
 		return save()
 	case <-ctx.Done():
 		return context.Cause(ctx)
@@ -105,15 +105,15 @@ func (l *ledger) write(ctx context.Context, save func() error) error {
 }
 
 // adopt makes other offsets durable, then current. What is being consumed goes on meanwhile.
-func (l *ledger) adopt(ctx context.Context, next *checkpoint.Offsets, busy []int32) error {
-	return l.write(ctx, func() error {
-		all, _ := l.record(follow(l.current(next.Topic), next, busy))
-		if err := l.keeper.Save(ctx, all); err != nil {
+func (d *domainOffsets) adopt(ctx context.Context, next *checkpoint.Offsets, busy []int32) error {
+	return d.write(ctx, func() error {
+		all, _ := d.record(follow(d.current(next.Topic), next, busy))
+		if err := d.keeper.Save(ctx, all); err != nil {
 			return err
 		}
-		l.mu.Lock()
-		defer l.mu.Unlock()
-		l.offsets[next.Topic] = follow(l.offsets[next.Topic], next, busy)
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		d.offsets[next.Topic] = follow(d.offsets[next.Topic], next, busy)
 		return nil
 	})
 }
@@ -142,28 +142,28 @@ func follow(present, next *checkpoint.Offsets, busy []int32) *checkpoint.Offsets
 func samePartition(a, b checkpoint.PartitionOffset) bool { return a.Partition == b.Partition }
 
 // current returns the offsets of a topic; nil before the first were saved.
-func (l *ledger) current(topic string) *checkpoint.Offsets {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.offsets[topic]
+func (d *domainOffsets) current(topic string) *checkpoint.Offsets {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.offsets[topic]
 }
 
 // record returns what is saved for all topics, with the given offsets in place of the current ones of theirs.
-func (l *ledger) record(with *checkpoint.Offsets) (_ *checkpoint.Offsets, marks uint64) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
+func (d *domainOffsets) record(with *checkpoint.Offsets) (_ *checkpoint.Offsets, marks uint64) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	var all []checkpoint.Offsets
-	for _, topic := range l.topics {
+	for _, topic := range d.topics {
 		if with != nil && with.Topic == topic {
 			all = append(all, *with)
-		} else if l.offsets[topic] != nil {
-			all = append(all, *l.offsets[topic])
+		} else if d.offsets[topic] != nil {
+			all = append(all, *d.offsets[topic])
 		}
 	}
 	if len(all) > 1 {
 		all[0].Others = all[1:]
 	}
-	return &all[0], l.marks
+	return &all[0], d.marks
 }
 
 // advance returns the offsets behind records.
