@@ -86,7 +86,8 @@ func (l *Limit) Await(on bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	before := l.waiting
-	if l.waiting--; on {
+	l.waiting--
+	if on {
 		l.waiting = before + 1
 	}
 	if before == 0 || l.waiting == 0 {

@@ -202,7 +202,7 @@ func TestStoredRowsComeBackAsTheyWere(t *testing.T) {
 		for i := range columns {
 			columns[i] = columnar.Slice(columns[i], 3, count+3)
 		}
-		rows := table.NewRows(&table.Ledger{}, "rows", table.NewLayout(schema, []table.KeyPart{{Type: schema.Fields[0].Type}}))
+		rows := table.NewRows(&table.Shared{}, "rows", table.NewLayout(schema, []table.KeyPart{{Type: schema.Fields[0].Type}}))
 		ids := slices.Clone(rows.Add(table.Arrivals{Columns: columns, Key: columns[:1]}))
 		for i, id := range ids {
 			require.Equal(t, columns[0].IsNull(i), rows.At(id).Flags&table.Keyless != 0)
@@ -223,7 +223,7 @@ func TestStoredKeysAreEqualByValue(t *testing.T) {
 	builder := array.NewFloat64Builder(memory.DefaultAllocator)
 	builder.AppendValues(values, nil)
 	columns := []arrow.Array{builder.NewArray()}
-	newest := table.NewTable(&table.Ledger{}, table.NewLayout(schema, []table.KeyPart{{Type: number}}), false)
+	newest := table.NewTable(&table.Shared{}, table.NewLayout(schema, []table.KeyPart{{Type: number}}), false)
 	ids := newest.Add(table.Arrivals{Columns: columns, Key: columns})
 	for i, loser := range []table.ID{0, 0, 0, ids[0], ids[1]} {
 		require.Equal(t, loser, newest.Put(ids[i]))

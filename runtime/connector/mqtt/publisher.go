@@ -44,15 +44,15 @@ type publisher struct {
 	pongs   atomic.Uint64
 	ponged  chan struct{}
 
-	inFlight []flight // by packet identifier
-	free     []uint16
-	out      []byte // packets that are not written yet
+	flights []flight // by packet identifier
+	free    []uint16
+	out     []byte // packets that are not written yet
 }
 
 func newPublisher(c *connection, plan *revision.MQTTSink, window connector.Window, notices *connector.Notices) *publisher {
 	p := &publisher{
 		connection: c, topic: plan.Topic, qos: plan.QoS, window: window, notices: notices,
-		answers: make(chan answer, window.Size), ponged: make(chan struct{}, 1), inFlight: make([]flight, window.Size+1),
+		answers: make(chan answer, window.Size), ponged: make(chan struct{}, 1), flights: make([]flight, window.Size+1),
 	}
 	for id := window.Size; id > 0; id-- {
 		p.free = append(p.free, uint16(id))
@@ -169,9 +169,9 @@ func (p *publisher) publishPlain(messages []connector.Message, outcomes []error,
 
 func (p *publisher) launch(record int, message *connector.Message) {
 	id := p.free[len(p.free)-1]
-	p.free, p.inFlight[id] = p.free[:len(p.free)-1], flight{record, puback}
+	p.free, p.flights[id] = p.free[:len(p.free)-1], flight{record, puback}
 	if p.qos == 2 {
-		p.inFlight[id].awaits = pubrec
+		p.flights[id].awaits = pubrec
 	}
 	p.append(message, id)
 }
@@ -202,16 +202,16 @@ func (p *publisher) collect(outcomes []error, wait bool) error {
 }
 
 func (p *publisher) apply(a answer, outcomes []error) error {
-	if int(a.id) < len(p.inFlight) && a.first == puback && p.inFlight[a.id].awaits == pubrec {
-		if p.inFlight[a.id].awaits = puback; !p.lowered {
+	if int(a.id) < len(p.flights) && a.first == puback && p.flights[a.id].awaits == pubrec {
+		if p.flights[a.id].awaits = puback; !p.lowered {
 			p.lowered = true
 			p.notices.Warn("QoS", "the broker lowers QoS 2 to QoS 1, so its subscribers may get a message twice")
 		}
 	}
-	if int(a.id) >= len(p.inFlight) || a.first == 0 || p.inFlight[a.id].awaits != a.first {
+	if int(a.id) >= len(p.flights) || a.first == 0 || p.flights[a.id].awaits != a.first {
 		return breach("an answer belongs to no message")
 	}
-	f, result := &p.inFlight[a.id], outcome(a.code)
+	f, result := &p.flights[a.id], outcome(a.code)
 	switch {
 	case result != nil && !connector.IsRecordError(result):
 		p.refused, f.awaits, p.free = cmp.Or(p.refused, result), 0, append(p.free, a.id)

@@ -141,15 +141,15 @@ func (s *sink) send(ctx context.Context, messages []connector.Message, outcomes 
 		defer cancel()
 		enough = glancing.Done()
 	}
-	inFlight := make([]flight, len(messages))
+	flights := make([]flight, len(messages))
 	s.window.Futures(outcomes, func(i int) error {
-		if inFlight[i].result = make(chan error, 1); p.alive.Err() == nil {
-			s.start(p, &messages[i], &inFlight[i])
+		if flights[i].result = make(chan error, 1); p.alive.Err() == nil {
+			s.start(p, &messages[i], &flights[i])
 		}
 		return nil
 	}, func(i int) error {
 		defer late.Reset(s.window.Timeout)
-		return p.await(&inFlight[i], enough)
+		return p.await(&flights[i], enough)
 	})
 	first, count := -1, 0
 	for i, outcome := range outcomes {

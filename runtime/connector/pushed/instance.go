@@ -198,7 +198,8 @@ func (i *instance) settle(ctx context.Context, all bool) error {
 			i.note(fault{failed, delay})
 			clock.Sleep(ctx, delay)
 		}
-		switch i.room = min(i.inFlight.Room(), connector.GroupRecords); {
+		i.room = min(i.inFlight.Room(), connector.GroupRecords)
+		switch {
 		case i.room == 0 || ctx.Err() != nil:
 		case i.sent < len(i.open):
 			if err := i.resend(ctx); err != nil {

@@ -127,7 +127,8 @@ func (g *group) receive(ctx context.Context, instance int, inbox *pushed.Inbox, 
 		var hear func(pushed.Standing)
 		wait := block
 		if watched, asks := c.stream.Watched(); watched {
-			if wait = pushed.BacklogInterval; asks && instance == 0 {
+			wait = pushed.BacklogInterval
+			if asks && instance == 0 {
 				hear = c.stream.Ask()
 			}
 		}

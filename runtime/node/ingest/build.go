@@ -45,7 +45,7 @@ func New(ctx context.Context, env *operator.Environment, planned *revision.Node,
 	if driver.UseSource(plan.Source).Client != nil {
 		work.link = operator.NewConnection(env, host.Identity())
 	}
-	work.openWindow()
+	work.openLimit()
 	builder.Headers, builder.Caseless = true, driver.UseSource(plan.Source).Caseless
 	if len(plan.Metadata) > 0 {
 		builder.Metadata = &revision.Schema{Fields: plan.Metadata}

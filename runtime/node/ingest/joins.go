@@ -38,7 +38,7 @@ type joinSide struct {
 }
 
 // Relink forgets what joins have asked, because the graph has changed: those that are left ask again. With awaited, the
-// source checks its backlog and never paused.
+// source checks its backlog and is never paused.
 func (n *Ingestor) Relink(awaited bool) {
 	j := &n.work.joins
 	j.mu.Lock()

@@ -156,8 +156,8 @@ func (n *ingestor) run(ctx context.Context) {
 	n.progress.Stall(watermark.Disconnected, true)
 }
 
-// openWindow prepares the window of the source. It takes at most half of the memory that is free without it.
-func (n *ingestor) openWindow() {
+// openLimit prepares the limit of the source. It takes at most half of the memory that is free without it.
+func (n *ingestor) openLimit() {
 	n.awaiting = stopwatch.New()
 	n.limit.Awaiting = func(on bool) {
 		if on {

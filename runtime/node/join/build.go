@@ -117,6 +117,6 @@ func (j *join) SameAs(next operator.Transform) bool {
 
 func (j *join) Adopt(next operator.Transform) { j.programs = next.(*join).programs }
 
-func (j *join) ForgetEnded()                       { j.Drop(j.ledger.Evicted()) }
+func (j *join) ForgetEnded()                       { j.Drop(j.shared.Evicted()) }
 func (j *join) TakeState() operator.StoppedState   { return j.state }
 func (j *join) SavedPart() operator.SavedTransform { return j }

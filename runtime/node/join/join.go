@@ -256,7 +256,7 @@ func (j *join) compact() {
 
 // settle ends a change.
 func (j *join) settle() {
-	j.ledger.Settle()
+	j.shared.Settle()
 	j.taken = j.taken && j.rows[left].Len() > 0
 	j.planWaiting()
 	j.show()

@@ -31,7 +31,7 @@ func (j *join) pair(ctx context.Context) (finished bool) {
 			side, id, serial = right, other, earlier
 		}
 		if id == 0 {
-			j.cursor = cursor{row: j.ledger.Serial() + 1}
+			j.cursor = cursor{row: j.shared.Serial() + 1}
 			return true
 		}
 		if j.cursor.row != serial {

@@ -84,7 +84,8 @@ func (j *join) show() {
 	}
 	s.BufferRows, s.BufferBytes = s.Waiting+rights-s.Keys, shares[left]+shares[right]
 	j.waitingFor.Ample = s.BufferBytes > ampleBuffer
-	if j.waitingFor.Over, j.waitingFor.Larger = s.Limit > 0 && s.BufferBytes > s.Limit, left; shares[right] > shares[left] {
+	j.waitingFor.Over, j.waitingFor.Larger = s.Limit > 0 && s.BufferBytes > s.Limit, left
+	if shares[right] > shares[left] {
 		j.waitingFor.Larger = right
 	}
 	switch {

@@ -17,7 +17,7 @@ import (
 // its Detail.
 type state struct {
 	match  revision.JoinMatch
-	ledger *table.Ledger
+	shared *table.Shared
 	rows   [2]*table.Rows
 	table  *table.Table // of the right rows; nil for WITHIN
 	progress
@@ -44,12 +44,12 @@ type progress struct {
 }
 
 func newState(match revision.JoinMatch, layouts [2]*table.Layout) *state {
-	s := &state{match: match, ledger: &table.Ledger{}}
+	s := &state{match: match, shared: &table.Shared{}}
 	for side := range s.rows {
-		s.rows[side] = table.NewRows(s.ledger, correlate.SideTables[side], layouts[side])
+		s.rows[side] = table.NewRows(s.shared, correlate.SideTables[side], layouts[side])
 	}
 	if match != revision.JoinMatchWithin {
-		s.table = table.NewTable(s.ledger, layouts[right], match == revision.JoinMatchAsof)
+		s.table = table.NewTable(s.shared, layouts[right], match == revision.JoinMatchAsof)
 		s.rows[right] = s.table.Rows
 	}
 	s.resetTimes(0)
@@ -78,7 +78,7 @@ func (s *state) Size() operator.Size {
 	return size
 }
 
-func (s *state) Discard() { s.ledger.Discard() }
+func (s *state) Discard() { s.shared.Discard() }
 
 // LeaveCounts is for each heir of a split but one, which goes on with them.
 func (s *state) LeaveCounts() { s.missing, s.late = 0, 0 }
@@ -95,9 +95,9 @@ func (s *state) PassTo(to operator.Transform, _ statename.Carry) bool {
 	now := j.host.Clock().Now()
 	j.state, j.started, j.unfinished, s.caughtUp = s, now, true, min(s.caughtUp, now)
 	j.gauges.added.Missing, j.gauges.added.Late = s.missing, s.late
-	s.ledger.Succeed(s.rows[:]...)
-	if s.cursor.row > s.ledger.Serial() {
-		s.cursor = cursor{row: s.ledger.Serial() + 1} // a restore numbers on from the last row that is left
+	s.shared.Succeed(s.rows[:]...)
+	if s.cursor.row > s.shared.Serial() {
+		s.cursor = cursor{row: s.shared.Serial() + 1} // a restore numbers on from the last row that is left
 	}
 	for side, rows := range s.rows {
 		if rows.Reshape(j.layouts[side]); side == right && s.table != nil {
@@ -134,7 +134,7 @@ func (p *progress) cells() []*int64 {
 func (*state) Saving(bool, error) {}
 
 func (s *state) Capture(whole bool) nodestate.Changes {
-	changes := s.ledger.Capture(whole, s.rows[:]...)
+	changes := s.shared.Capture(whole, s.rows[:]...)
 	changes.Live += 1 + len(s.sources)
 	if whole || s.progress != s.saved {
 		cells := []int64{nodestate.Flag(s.taken)}

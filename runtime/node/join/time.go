@@ -11,7 +11,7 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// none is no time yet. end is the time after all input, and that of a waitingFor for nothing.
+// none is no time yet. end is the time after all input, and that of what the join does not wait for.
 const none, end = watermark.None, int64(math.MaxInt64)
 
 // behind returns the time that lies a span before another. Nothing lies behind the end.

@@ -52,7 +52,8 @@ func WaitOf(plan revision.Plan) (longest time.Duration, onward bool) {
 		if plan.Detached {
 			return 0, false
 		}
-		if inputs, onward = plan.Inputs, NeedsOf(plan)&operator.NeedsPositions == 0; onward { // or its state takes the rows over
+		inputs, onward = plan.Inputs, NeedsOf(plan)&operator.NeedsPositions == 0
+		if onward { // or its state takes the rows over
 			routes = plan.Routes
 		}
 	case *revision.Emitter:

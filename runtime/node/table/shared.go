@@ -27,9 +27,6 @@ type Shared struct {
 	ended, matched []int64
 }
 
-// Ledger is another name for Shared.
-type Ledger = Shared
-
 type branchUse struct {
 	key  *branch.Key
 	rows int
@@ -73,7 +70,8 @@ func (s *Shared) Settle() {
 			*use, s.free = branchUse{}, append(s.free, number)
 		}
 	}
-	if s.emptied = s.emptied[:0]; len(s.numbers) == 0 && len(s.branches) > chunkRows {
+	s.emptied = s.emptied[:0]
+	if len(s.numbers) == 0 && len(s.branches) > chunkRows {
 		s.branches, s.numbers, s.free, s.emptied = nil, nil, nil, nil
 	}
 }
@@ -96,7 +94,8 @@ func (s *Shared) logNumber(id uint64) uint32 {
 	if s.lastLog > 0 && s.logs[s.lastLog-1].id == id {
 		return s.lastLog
 	}
-	if s.lastLog = s.logNumbers[id]; s.lastLog == 0 {
+	s.lastLog = s.logNumbers[id]
+	if s.lastLog == 0 {
 		if s.logNumbers == nil {
 			s.logNumbers = map[uint64]uint32{}
 		}

@@ -131,7 +131,8 @@ func (g *processor) refuse(ctx context.Context, v wasm.Verdict, keys batch.Keys,
 	cause := &failure.GuestRefusal{Reason: g.program.Text(v.Reason)}
 	failed := make([]operator.FailedRow, len(v.Rows.Rows))
 	for i, row := range v.Rows.Rows {
-		if failed[i] = (operator.FailedRow{Row: row, Code: "external", Operation: "wasm", Index: -1, Cause: cause}); passes {
+		failed[i] = operator.FailedRow{Row: row, Code: "external", Operation: "wasm", Index: -1, Cause: cause}
+		if passes {
 			failed[i].Share = v.Input.Acks.Row(int(row))
 			failed[i].Share.Fork(1)
 		}

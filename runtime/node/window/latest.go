@@ -81,9 +81,9 @@ func NewTable(plan *revision.WindowProcessor, input *revision.Schema) *Table {
 	for _, column := range plan.Latest.Key {
 		key = append(key, table.KeyPart{Type: input.Fields[column].Type, Column: int(column)})
 	}
-	t, ledger := &Table{results: newAggregator(&own), version: math.MinInt64, plan: plan, layout: table.NewLayout(input, key)}, &table.Ledger{}
-	t.rows = table.NewTable(ledger, t.layout, false)
-	t.former = table.NewRows(ledger, correlate.SideTables[correlate.Left], t.layout)
+	t, shared := &Table{results: newAggregator(&own), version: math.MinInt64, plan: plan, layout: table.NewLayout(input, key)}, &table.Shared{}
+	t.rows = table.NewTable(shared, t.layout, false)
+	t.former = table.NewRows(shared, correlate.SideTables[correlate.Left], t.layout)
 	keys := &revision.WindowProcessor{}
 	for i, accumulator := range own.Groups {
 		field := own.Accumulators[accumulator]

@@ -193,7 +193,8 @@ func (t *fileTracker) settle(records int64) {
 		if !f.ended || f.Settled < f.sent {
 			return
 		}
-		if t.open, t.changed = t.open[1:], true; !f.lost {
+		t.open, t.changed = t.open[1:], true
+		if !f.lost {
 			t.finished[f.digest] = sighting{}
 			t.note(f.digest, 0)
 		}
