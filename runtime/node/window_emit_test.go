@@ -263,3 +263,28 @@ func TestHeirsGoOnWithTheTotalsOfTheirBranches(t *testing.T) {
 	}
 	require.ElementsMatch(t, want, exact)
 }
+
+// A LATEST BY downstream would ignore a version that is older than the one before.
+func TestTheTimeOfAGroupNeverGoesBack(t *testing.T) {
+	plan, windows := totals(revision.AggregateSum, revision.AggregateRows)
+	windows.Width.Duration, windows.Step.Duration, windows.Alignment = 1000, 1000, &revision.Alignment{}
+	d := drive(t, plan)
+	d.clock.Time = 100
+	emit := func(times ...int64) []any {
+		for _, at := range times {
+			b, _ := d.batch(order{"a", 1})
+			b.Low[0] = at
+			d.task.take(t.Context(), 0, b)
+		}
+		d.task.Empty(t.Context())
+		b := d.inboxes[2].Take()
+		b.Acks.Resolve(nil)
+		return []any{b.Columns[0].ValueStr(0), b.Low[0]}
+	}
+	require.Equal(t, []any{"2", int64(40)}, emit(50, 40))
+	require.Equal(t, []any{"4", int64(40)}, emit(30, 20))
+	state := d.task.TakeState()
+	d.task = d.prepare(plan)
+	require.Zero(t, state.PassTo(d.task))
+	require.Equal(t, []any{"5", int64(40)}, emit(10))
+}

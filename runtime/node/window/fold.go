@@ -10,7 +10,11 @@ import (
 
 // fold adds some rows of a pane without their tallies, and returns what number does.
 func (s *summary) fold(p *pane, from, to int) []int32 {
-	groups := s.number(p, from, to)
+	return s.foldInto(s.number(p, from, to), p, from, to)
+}
+
+// foldInto sums up rows whose groups are known, and returns those groups.
+func (s *summary) foldInto(groups []int32, p *pane, from, to int) []int32 {
 	words, each := s.words, s.wordsEach
 	for i, at := range p.times[from:to] {
 		record := words[int(groups[i])*each:][:keyWords]

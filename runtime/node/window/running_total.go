@@ -38,6 +38,8 @@ type mark struct {
 	bytes          int64
 	entries        int32
 	unsaved        bool
+	// fresh tells that the group is known not to have had an emission.
+	fresh bool
 }
 
 // Estimates of the memory of a running total without groups, of a group beside its record, and of a value in the map of a tally.
@@ -76,14 +78,14 @@ func (w *Set) enter(l *runningTotal, from, to int, now int64) {
 	if len(l.changed) == 0 {
 		w.changed.Arm(l, clock.Add(now, w.plan.Emit.Interval))
 	}
-	groups := l.fold(&w.view, from, to)
+	groups := w.foldKeepingTimes(l, from, to)
 	l.countValues(&w.view, from, groups, 1)
 	for len(l.marks) < l.groups {
 		keys := l.textsOf(len(l.marks))[:l.keyTexts]
 		for i := range keys {
 			keys[i] = strings.Clone(keys[i]) // or each new key would keep its batch alive
 		}
-		l.admit(mark{})
+		l.admit(mark{fresh: true})
 	}
 	varies, ages := l.textsEach > l.keyTexts || l.listsEach+l.talliesEach > 0, w.plan.Emit.TTL > 0
 	for _, group := range groups {
@@ -105,6 +107,30 @@ func (w *Set) enter(l *runningTotal, from, to int, now int64) {
 	}
 	w.account(l, 1)
 	w.keepAlive(l.state)
+}
+
+// foldKeepingTimes sums up a range of the view, and returns the groups of its rows. A group that has had an emission keeps the time
+// of that emission even if an earlier row comes, because a table downstream ignores a version whose time has gone back.
+func (w *Set) foldKeepingTimes(l *runningTotal, from, to int) []int32 {
+	groups := l.number(&w.view, from, to)
+	w.keptTimes = w.keptTimes[:0]
+	for i := 0; !w.endless && i < len(groups); i++ {
+		group := int(groups[i])
+		low := l.record(group)[lowWord]
+		if w.view.times[from+i] < int64(low) && group < len(l.marks) && !l.marks[group].fresh {
+			w.keptTimes = append(w.keptTimes, groupTime{group, low})
+		}
+	}
+	l.foldInto(groups, &w.view, from, to)
+	for _, kept := range w.keptTimes {
+		l.record(kept.group)[lowWord] = kept.low
+	}
+	return groups
+}
+
+type groupTime struct {
+	group int
+	low   uint64
 }
 
 // toSave comes before a running total changes.
@@ -230,6 +256,9 @@ func (w *Set) EmitChanges(now int64, plain, whole bool, most int, take func(whol
 	}
 	w.round++
 	for _, l := range w.changed.All() {
+		for _, group := range l.changed {
+			l.marks[group].fresh = false
+		}
 		l.Timer, l.changed = timers.Timer{}, l.changed[:0]
 		w.arm(l.state)
 	}

@@ -44,6 +44,7 @@ type Set struct {
 	// viewed is the number of the last batch that a run has put into the view.
 	viewed    int64
 	placement placement
+	keptTimes []groupTime // memory of foldKeepingTimes
 	// begun counts the branches that have got rows for WIDTH ALL.
 	begun int64
 
