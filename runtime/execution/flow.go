@@ -22,6 +22,8 @@ type flow struct {
 	states []string
 	// dated tells an ingestor with TIMESTAMP AT, and redates is the answer of operator.Kind.Redates.
 	dated, redates bool
+	// finite tells an ingestor that reads its files once.
+	finite bool
 	// wait and onward are those of kinds.WaitOf.
 	wait   time.Duration
 	onward bool
@@ -46,6 +48,8 @@ func (flowOf) VisitRelayNode(*revision.RelayNode) *flow { return nil }
 
 func (s flowOf) VisitIngestor(plan *revision.Ingestor) *flow {
 	f := &flow{to: s.targets(plan.Routes), dated: plan.TimestampColumn != nil}
+	files, is := plan.Source.(*revision.FileSource)
+	f.finite = is && files.Every == 0
 	if plan.GeneralRoute != nil {
 		f.to = append(f.to, s.names(plan.GeneralRoute.Relay)...)
 	}

@@ -28,11 +28,12 @@ func (s *Snapshot) followSources(present remoteWatermarks, read func()) remoteWa
 		ingestors, redated := s.layout.ingestorsBefore(f, inputs)
 		for _, before := range ingestors {
 			ingestor, name := before.identity, partition.Declared(before.identity.Name)
+			finite := before.finite && !s.env.Replayed // in a replay, all inputs end together
 			for _, host := range s.layout.hosts[ingestor] {
 				if local, runs := s.byID[ingestor]; host != s.layout.self {
-					sources = append(sources, node.Source{Name: name, Progress: next.take(present, host, ingestor.Name, read), Dated: before.dated})
+					sources = append(sources, node.Source{Name: name, Progress: next.take(present, host, ingestor.Name, read), Dated: before.dated, Finite: finite})
 				} else if runs {
-					sources = append(sources, node.Source{Name: name, Progress: local.task.Progress(), Dated: before.dated})
+					sources = append(sources, node.Source{Name: name, Progress: local.task.Progress(), Dated: before.dated, Finite: finite})
 				}
 			}
 		}

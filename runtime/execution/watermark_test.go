@@ -11,6 +11,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/connector"
+	"nervix/runtime/watermark"
 )
 
 func alignedMinutes() *revision.WindowProcessor {
@@ -70,6 +71,77 @@ func TestBodyThatIsSentAgainIsNotLate(t *testing.T) {
 		b.feed(body...)
 		time.Sleep(2 * time.Minute)
 		require.Equal(t, []string{sumText("a", 1), sumText("a", 2)}, b.settle())
+	})
+}
+
+// The window has stored the later row of a body, whose earlier row was still on its way at the crash.
+func TestBodyThatIsSentAgainAfterACrashIsNotLate(t *testing.T) {
+	const past = -40 * 365 * 24 * time.Hour
+	for name, c := range map[string]struct {
+		earlier, repeated, want []string
+	}{
+		"first body":     {nil, []string{event(1, past)}, []string{sumText("a", 1), sumText("a", 2)}},
+		"later body":     {[]string{event(4, past)}, []string{event(1, past)}, []string{sumText("a", 2), sumText("a", 5)}},
+		"never repeated": {[]string{event(4, past-time.Hour)}, nil, []string{sumText("a", 2), sumText("a", 4)}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				var progress *watermark.Source
+				start := func(d *disk) *bench {
+					b := d.start()
+					b.host.config.alarm = nil
+					b.host.config.Connectors["ENDPOINT"] = connector.System{OpenSource: func(_ context.Context, c connector.SourceConfig) (connector.Source, error) {
+						progress = c.Progress
+						return b.source, nil
+					}}
+					b.run(dated(alignedMinutes()))
+					time.Sleep(2 * time.Second)
+					return b
+				}
+				d := newDisk(t)
+				b := start(d)
+				for _, record := range c.earlier {
+					b.feed(record)
+				}
+				b.settle()
+				progress.Attempt() // it never ends
+				b.feed(event(2, past+5*time.Minute))
+				time.Sleep(3 * time.Second)
+				require.Empty(t, b.settle())
+				d = d.crash()
+				b.host.Close(context.Background())
+
+				b = start(d)
+				for _, record := range c.repeated {
+					b.feed(record)
+				}
+				time.Sleep(10 * time.Minute)
+				require.ElementsMatch(t, c.want, b.settle())
+			})
+		})
+	}
+}
+
+func TestFinishedFilesCloseNoWindowBeforeTheLiveSourceHasBegun(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		r, files := dated(alignedMinutes()), &bench{t: t, source: newPipe()}
+		r.Nodes = append(r.Nodes, r.Clone().Nodes[0])
+		r.Nodes[3].Identity.Name, r.Nodes[3].Plan.(*revision.Ingestor).Source = "archive", &revision.FileSource{}
+		var progress *watermark.Source
+		b.host.config.Connectors["FILES"] = connector.System{OpenSource: func(_ context.Context, c connector.SourceConfig) (connector.Source, error) {
+			progress = c.Progress
+			return files.source, nil
+		}}
+		b.run(r)
+		const past = -40 * 365 * 24 * time.Hour
+		files.feed(event(1, past-time.Hour), event(2, past))
+		b.settle()
+		progress.Finish()
+		time.Sleep(time.Hour)
+		require.Equal(t, []string{sumText("a", 1)}, b.settle())
+		b.feed(event(4, past+time.Second), event(8, past+24*time.Hour))
+		time.Sleep(2 * time.Minute)
+		require.Equal(t, []string{sumText("a", 1), sumText("a", 6), sumText("a", 8)}, b.settle(), "the files hold nobody back")
 	})
 }
 

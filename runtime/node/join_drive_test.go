@@ -37,7 +37,7 @@ type givenSides struct {
 	times           [2]join.SideTime
 	dated           bool
 	waitingFor      join.WaitingFor
-	latest, resumed map[int64]int64
+	latest, resumed watermark.Resumable
 }
 
 func (s *givenSides) Deadline(waitingFor *join.WaitingFor) (int64, bool) {
@@ -47,8 +47,8 @@ func (s *givenSides) Deadline(waitingFor *join.WaitingFor) (int64, bool) {
 
 func (s *givenSides) Read(int64, *join.WaitingFor) [2]join.SideTime { return s.times }
 func (s *givenSides) Dated(int) bool                                { return s.dated }
-func (s *givenSides) Latest() map[int64]int64                       { return s.latest }
-func (s *givenSides) Resume(latest map[int64]int64)                 { s.resumed = latest }
+func (s *givenSides) Latest() watermark.Resumable                   { return s.latest }
+func (s *givenSides) Resume(latest watermark.Resumable)             { s.resumed = latest }
 
 // event is a row of either side. A key below 0 and an empty note are null.
 type event struct {

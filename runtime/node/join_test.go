@@ -274,13 +274,13 @@ func TestStoredRowsOfAJoinKeepTheirBranch(t *testing.T) {
 
 func TestAJoinGoesOnWithOtherColumnsAndAfterAStartAt(t *testing.T) {
 	j := newJoining(t, revision.Join{Match: asof})
-	j.sides.latest, j.clock.Time = map[int64]int64{7: 90}, 150
+	j.sides.latest, j.clock.Time = watermark.Resumable{7: 90}, 150
 	j.feed(right, event{key: 1, id: 11, at: 10, note: "kept"})
 	j.feed(left, event{key: 1, id: 1, at: 200})
 	j.reach(100, 100)
 	j.sides.latest, j.sides.times[left].Time, j.sides.times[right].Time = nil, watermark.None, watermark.None
 	j.restart()
-	require.Equal(t, []any{[2]int64{100, 100}, map[int64]int64{7: 90}}, []any{j.standing().Times, j.sides.resumed})
+	require.Equal(t, []any{[2]int64{100, 100}, watermark.Resumable{7: 90}}, []any{j.standing().Times, j.sides.resumed})
 	require.Equal(t, [2]int64{watermark.None, 10}, j.waitingFor().Latest, "the left row is from the future")
 
 	j.task.work.Stop(ack.ErrStopped)

@@ -30,7 +30,8 @@ func newUpstream(hops ...hop) *upstream {
 type Source struct {
 	Name     string
 	Progress watermark.Progress
-	Dated    bool
+	// Finite tells that the source finishes once it has read what its system holds.
+	Dated, Finite bool
 }
 
 // Followed are the sources before some inputs of a task. Redated tells that a step between gives its rows new times.
@@ -155,13 +156,13 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task, own []*input, f
 		found.hops = append(found.hops, hop{task: at})
 		progress := at.Progress()
 		if progress != nil {
-			found.add(Source{at.identity.Name, progress, progress.Dated()})
+			found.add(Source{Name: at.identity.Name, Progress: progress, Dated: progress.Dated()})
 		}
 	}
-	visit(t)
 	for _, source := range followed.Sources {
 		found.add(source)
 	}
+	visit(t)
 	for i := range found.hops {
 		found.hops[i].relays = leading[found.hops[i].task]
 	}
@@ -170,7 +171,7 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task, own []*input, f
 
 func (u *upstream) equal(other *upstream) bool {
 	same := func(a, b hop) bool { return a.task == b.task && slices.Equal(a.relays, b.relays) }
-	return slices.EqualFunc(u.hops, other.hops, same) && slices.Equal(u.Sources, other.Sources) &&
+	return slices.EqualFunc(u.hops, other.hops, same) && slices.Equal(u.Sources, other.Sources) && slices.Equal(u.Finite, other.Finite) &&
 		u.Undated == other.Undated && u.Arrivals == other.Arrivals && u.Redated == other.Redated
 }
 
@@ -178,5 +179,6 @@ func (u *upstream) add(s Source) {
 	u.Undated, u.Arrivals = u.Undated && !s.Dated, u.Arrivals || !s.Dated
 	if !slices.Contains(u.Sources, s.Progress) {
 		u.Sources, u.Names = append(u.Sources, s.Progress), append(u.Names, operator.SourceNumber(s.Name))
+		u.Finite = append(u.Finite, s.Finite)
 	}
 }

@@ -11,7 +11,7 @@ import (
 type Progress interface {
 	Stalled() int64
 	Started() bool
-	Latest() (latest int64, idle bool)
+	Confirmed() int64
 	Resume(latest int64)
 }
 
@@ -64,8 +64,7 @@ func (s *Source) Answer(question message.SourceProgress) message.SourceProgress 
 	if question.Run != s.run {
 		s.Resume(question.Latest)
 	}
-	latest, _ := s.Latest()
-	return message.SourceProgress{Ingestor: question.Ingestor, Run: s.run, Started: s.Started(), Stalled: s.Stalled(), Latest: latest}
+	return message.SourceProgress{Ingestor: question.Ingestor, Run: s.run, Started: s.Started(), Stalled: s.Stalled(), Latest: s.Confirmed()}
 }
 
 // Hear records the answer to a question at the domain time now. answer is nil if the node gave no answer, and the source
@@ -107,12 +106,12 @@ func (m *Remote) Started() bool {
 	return m.told.Started
 }
 
-// Latest returns the latest event time that the source has reported. idle is always false, because only a barrier learns of idleness.
-func (m *Remote) Latest() (latest int64, idle bool) {
+// Confirmed returns the latest event time that the source has reported, which stems from no open attempt.
+func (m *Remote) Confirmed() int64 {
 	m.read()
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return m.told.Latest, false
+	return m.told.Latest
 }
 
 // Resume lets the next question tell the source the latest time that a predecessor had read.

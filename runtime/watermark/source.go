@@ -370,10 +370,7 @@ func (s *Source) Watermark() (mark int64) {
 		case s.checksBacklog:
 			mark = s.slowest(s.bound)
 		default:
-			mark = s.idle()
-			if oldest := s.attempts.Front(); oldest != nil {
-				mark = min(mark, oldest.Value.(int64))
-			}
+			mark = s.beforeAttempts(s.idle())
 		}
 	})
 	return mark

@@ -18,8 +18,6 @@ const (
 	briskProbe = 50 * time.Millisecond
 	// mostAhead is how far a source may be ahead of the slowest one while the buffer is full.
 	mostAhead = int64(10 * time.Second)
-	// usualPatience stands for IDLE in a join that has none.
-	usualPatience = int64(10 * time.Second)
 	// forever is the time of what is not due, and of what the join does not wait for.
 	forever = int64(math.MaxInt64)
 )
@@ -35,7 +33,7 @@ type barriers struct {
 	name string
 	each [2]side
 	// latest is what Latest returns.
-	latest map[int64]int64
+	latest watermark.Resumable
 	// waitingFor is the last argument of Deadline, for a replay.
 	waitingFor *WaitingFor
 	// rows are the counts that Read got last, and lastRows is when they were seen to grow.
@@ -74,6 +72,8 @@ type trip struct {
 	sent    int64
 	// latest is the latest time of the rows that the side had brought when the barrier was sent.
 	latest int64
+	// ceiling is the answer of operator.Upstream.Ceiling at that time.
+	ceiling int64
 	// rested is the earliest time for the next one.
 	rested int64
 }
@@ -84,7 +84,7 @@ func (t *trip) over(from *operator.Upstream) bool {
 }
 
 func newBarriers(host operator.Host, plan *revision.Join, name string) *barriers {
-	s := &barriers{host: host, plan: plan, name: name, latest: map[int64]int64{}, lastRows: watermark.None}
+	s := &barriers{host: host, plan: plan, name: name, latest: watermark.Resumable{}, lastRows: watermark.None}
 	for i := range s.each {
 		s.each[i] = side{shown: SideTime{Time: watermark.None, CaughtUp: watermark.None}, reached: watermark.None, mark: watermark.None, calm: watermark.None}
 	}
@@ -93,9 +93,9 @@ func newBarriers(host operator.Host, plan *revision.Join, name string) *barriers
 
 func (s *barriers) Dated(side int) bool { return s.host.Upstream(side).Dated() }
 
-func (s *barriers) Latest() map[int64]int64 { return s.latest }
+func (s *barriers) Latest() watermark.Resumable { return s.latest }
 
-func (s *barriers) Resume(latest map[int64]int64) {
+func (s *barriers) Resume(latest watermark.Resumable) {
 	if latest != nil {
 		s.latest = latest
 	}
@@ -251,8 +251,9 @@ func (s *barriers) send(t *trip, i int, now int64, waitingFor *WaitingFor, pause
 			probe.Resume = append(probe.Resume, message.SourceLatest{Ingestor: name, Latest: latest})
 		}
 	}
+	ceiling := from.Ceiling()
 	b := from.Send(message.Barrier{Aligned: s.timed(i), Mark: watermark.Any, Held: forever, Side: probe})
-	*t = trip{barrier: b, from: from, sent: now, latest: waitingFor.Latest[i]}
+	*t = trip{barrier: b, from: from, sent: now, latest: waitingFor.Latest[i], ceiling: ceiling}
 }
 
 // pause returns which sources of a side shall pause.
@@ -272,7 +273,7 @@ func (s *barriers) pause(on bool) *message.SourcePause {
 
 // question lets left sources idle only while the buffer is full, so that a silent left side does not stop the right one.
 func (s *barriers) question(i int, t *trip, waitingFor *WaitingFor) watermark.Question {
-	q := watermark.Question{Sent: t.sent, Idle: forever, Latest: t.latest, Patience: cmp.Or(s.plan.Idle, usualPatience)}
+	q := watermark.Question{Sent: t.sent, Idle: forever, Latest: t.latest, Patience: cmp.Or(s.plan.Idle, watermark.Patience)}
 	if s.plan.Match != revision.JoinMatchLatest && (i == operator.Right || waitingFor.Over) {
 		q.Idle = s.plan.Idle
 	}
@@ -297,7 +298,8 @@ func timeOf(mark int64, b *operator.Probe) int64 {
 // accept takes over what a barrier has shown that came behind the rows.
 func (s *barriers) accept(i int, b *operator.Probe, waitingFor *WaitingFor) {
 	at := &s.each[i]
-	answer := at.marks.Join(b.Side.Readings, s.question(i, &at.timing, waitingFor))
+	question := s.question(i, &at.timing, waitingFor)
+	answer := at.marks.Join(b.Side.Readings, question)
 	if !s.timed(i) {
 		at.shown.Slowest = answer.Lagging
 		if answer.CaughtUp == watermark.None || b.Side.Behind {
@@ -308,6 +310,10 @@ func (s *barriers) accept(i int, b *operator.Probe, waitingFor *WaitingFor) {
 			at.shown.CaughtUp++ // nothing is read while the graph works
 		}
 		return
+	}
+	expected := func(r message.SourceReading) bool { return r.Progress.Mark == watermark.Any && r.Silence < question.Idle }
+	if slices.ContainsFunc(b.Side.Readings, expected) { // after IDLE, silence is meant to move the time to the present
+		answer.Mark, answer.Next = min(answer.Mark, at.timing.ceiling), min(answer.Next, at.timing.ceiling)
 	}
 	at.follow(answer, b)
 	at.shown.Time, at.shown.Slowest = min(timeOf(answer.Mark, b), b.Held), answer.Slowest
@@ -321,9 +327,6 @@ func (s *barriers) accept(i int, b *operator.Probe, waitingFor *WaitingFor) {
 		if r.Progress.Busy {
 			latest = min(latest, r.Progress.Mark) // later rows may fail, and come again
 		}
-		before, known := s.latest[name]
-		if latest != watermark.None && (!known || latest > before) {
-			s.latest[name] = latest
-		}
+		s.latest.Note(name, latest)
 	}
 }

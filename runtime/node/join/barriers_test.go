@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/node/nodetest"
 	"nervix/runtime/node/operator"
@@ -42,4 +43,31 @@ func TestFilesWaitWhileTheOtherSideOfAJoinReadsFiles(t *testing.T) {
 	require.Zero(t, paused(1, 0), "the right side has stopped")
 	waitingFor.Ample = false
 	require.Zero(t, paused(0, 1))
+}
+
+func (*fedHost) Env() *operator.Environment { return &operator.Environment{} }
+
+func TestFinishedFilesDoNotMakeTheRowsOfALiveSourceLate(t *testing.T) {
+	clock := &nodetest.Clock{Time: int64(time.Hour)}
+	files, live := watermark.New(clock, true), watermark.New(clock, true)
+	files.Open()
+	live.Open()
+	files.Observe(0, 0, 0, []int64{100}, nil)
+	files.Finish()
+	from := operator.Upstream{Sources: []watermark.Progress{files, live}, Finite: []bool{true, false}, Send: func(b message.Barrier) *operator.Probe {
+		b.Side.Readings = []message.SourceReading{files.Tell("files", ""), live.Tell("live", "")}
+		return &operator.Probe{Barrier: b, Arrived: true}
+	}}
+	s := newBarriers(&fedHost{sides: [2]operator.Upstream{from, from}}, &revision.Join{Match: revision.JoinMatchAsof, Idle: 10}, "j")
+	waitingFor := &WaitingFor{Latest: [2]int64{100, 100}}
+	read := func(now int64) [2]SideTime {
+		s.Read(now, waitingFor)
+		return s.Read(now, waitingFor)
+	}
+	require.EqualValues(t, 100, read(clock.Time)[right].Time)
+	clock.Time += int64(time.Second)
+	times := read(clock.Time)
+	require.Equal(t, []int64{100, clock.Time}, []int64{times[left].Time, times[right].Time}, "only the right side knows IDLE")
+	live.Observe(0, 0, 0, []int64{200}, nil)
+	require.EqualValues(t, 200, read(clock.Time + int64(time.Second))[left].Time)
 }

@@ -1,6 +1,9 @@
 package join
 
-import "nervix/runtime/node/operator"
+import (
+	"nervix/runtime/node/operator"
+	"nervix/runtime/watermark"
+)
 
 // Sides tells a join how far its two sides have come, and pauses their sources. It sends the barriers.
 type Sides interface {
@@ -13,9 +16,9 @@ type Sides interface {
 	// Dated reports whether all sources of a side have TIMESTAMP AT.
 	Dated(side int) bool
 	// Latest returns the latest time that each source has read, by the hash of its name. The join saves them.
-	Latest() map[int64]int64
+	Latest() watermark.Resumable
 	// Resume takes what Latest has returned to a predecessor, for the sources. It comes before the task starts.
-	Resume(latest map[int64]int64)
+	Resume(latest watermark.Resumable)
 }
 
 // SideTime is what the last barrier through a side has shown. The join keeps the greatest times that it has seen.

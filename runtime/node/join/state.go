@@ -11,6 +11,7 @@ import (
 	"nervix/runtime/node/table"
 	"nervix/runtime/store/nodestate"
 	"nervix/runtime/store/statename"
+	"nervix/runtime/watermark"
 )
 
 // state is what a join saves, and passes to its successor. A row that is not one of a table has the end of its span of time as
@@ -22,7 +23,7 @@ type state struct {
 	table  *table.Table // of the right rows; nil for WITHIN
 	progress
 	// sources has the latest time of each; see Sides.
-	sources map[int64]int64
+	sources watermark.Resumable
 
 	saved        progress
 	sourcesSaved bool
@@ -179,7 +180,7 @@ func (r *restoring) Add(from nodestate.Section) {
 				*cell = saved.Integers(i + 1)[0]
 			}
 		case sourcesTable:
-			s.sources = map[int64]int64{}
+			s.sources = watermark.Resumable{}
 			for i, source := range saved.Integers(0) {
 				s.sources[source] = saved.Integers(1)[i]
 			}

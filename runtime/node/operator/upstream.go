@@ -33,6 +33,8 @@ type Upstream struct {
 	Sources []watermark.Progress
 	// Names has the SourceNumber of each source.
 	Names []int64
+	// Finite tells for each source whether it finishes once it has read what its system holds.
+	Finite []bool
 	// Undated tells that no source has TIMESTAMP AT. The marks of rows do not show that behind a step that stores its rows.
 	Undated bool
 	// Arrivals tells that at least one source has no TIMESTAMP AT.
@@ -78,14 +80,22 @@ func (u *Upstream) OwnTimes() bool {
 	return u.Redated || slices.ContainsFunc(u.Names, func(name int64) bool { return name != u.Names[0] })
 }
 
-// Latest returns the latest time that the sources of an ingestor have read.
-func (u *Upstream) Latest(name int64) int64 {
-	latest := watermark.None
-	for i, source := range u.Sources {
-		if u.Names[i] == name {
-			read, _ := source.Latest()
-			latest = max(latest, read)
-		}
+// Ceiling returns a time that the watermark of a probe must not exceed if the probe is sent now.
+//
+// A finished source gives the domain time as its watermark, and a source that has sent nothing holds nobody back. Together they
+// would make every row late that the second source has yet to send. So the watermark stays at the latest row of the finite
+// sources until one of the other sources has begun.
+func (u *Upstream) Ceiling() int64 {
+	if !u.Dated() || !slices.Contains(u.Finite, true) || !slices.Contains(u.Finite, false) {
+		return watermark.Any
 	}
-	return latest
+	ceiling := watermark.None
+	for i, source := range u.Sources {
+		latest := source.Confirmed()
+		if !u.Finite[i] && latest != watermark.None {
+			return watermark.Any
+		}
+		ceiling = max(ceiling, latest)
+	}
+	return ceiling
 }

@@ -68,7 +68,7 @@ type State struct {
 
 	windows map[*branch.Key]*window
 	due     timers.Heap[*window]
-	sources map[int64]int64 // the latest time of each, by name, where the rows do not tell it
+	sources watermark.Resumable
 	// origin is the version of the START AT that Closed belongs to.
 	origin     uint64
 	rows, pins int
@@ -89,7 +89,7 @@ var ErrLate failure.Failure = &failure.LateRow{Reason: "every window that covers
 // NewSet returns an empty set; origin is the version of the START AT of its domain.
 func NewSet(plan *revision.WindowProcessor, origin uint64) *Set {
 	w := &Set{aggregator: newAggregator(plan), grid: gridOf(plan), State: State{
-		windows: map[*branch.Key]*window{}, sources: map[int64]int64{}, Closed: watermark.None, Latest: watermark.None, origin: origin,
+		windows: map[*branch.Key]*window{}, sources: watermark.Resumable{}, Closed: watermark.None, Latest: watermark.None, origin: origin,
 		round: 1, version: math.MinInt64,
 	}}
 	w.part.layout = w.whole.layout

@@ -161,16 +161,16 @@ func (w *Set) Earliest() int64 {
 	return low
 }
 
-// Source returns the latest time of one of several sources, by the hash of its name.
+// Source returns the time from which a source may resume, by the hash of its name.
 func (w *Set) Source(name int64) (latest int64, known bool) {
 	latest, known = w.sources[name]
 	return latest, known
 }
 
-// SetSource remembers it.
-func (w *Set) SetSource(name, latest int64) {
-	if latest != watermark.None && latest != w.sources[name] {
-		w.sources[name], w.saved.sources = latest, true
+// NoteSource raises the time from which a source may resume.
+func (w *Set) NoteSource(name, latest int64) {
+	if w.sources.Note(name, latest) {
+		w.saved.sources = true
 	}
 }
 

@@ -18,6 +18,8 @@ type probe struct {
 	running int64
 	// own is the watermark that holds if no source has delivered anything since it started.
 	own int64
+	// ceiling is the answer of operator.Upstream.Ceiling.
+	ceiling int64
 }
 
 // closingDeadline returns the next time at which a window may close, or a group expire.
@@ -60,10 +62,13 @@ func (w *windowed) closeDue(ctx context.Context, now int64) bool {
 	}
 	w.probe = probe{}
 	if !w.overdue() && w.wantsProbe(now) {
-		b := from.Send(message.Barrier{
+		w.probe = probe{from: from, running: w.windows.Running, own: watermark.None, ceiling: from.Ceiling()}
+		if w.trustsRows(from) {
+			w.probe.own = w.windows.OwnWatermark(now)
+		}
+		w.probe.Probe = from.Send(message.Barrier{
 			Window: w.host.Identity().Name, Aligned: w.plan.Alignment != nil, Mark: watermark.Any, Held: math.MaxInt64, Floor: clock.Sub(w.windows.Latest, watermark.UnsetClock),
 		})
-		w.probe = probe{b, from, w.windows.Running, w.windows.OwnWatermark(now)}
 	}
 	return w.overdue()
 }
@@ -79,22 +84,44 @@ func (w *windowed) nextClose() *int64 {
 // followSources remembers how far each source has come, and tells those that have started anew.
 func (w *windowed) followSources(from *operator.Upstream) {
 	if w.resumed != from {
-		w.resumed = from
-		w.windows.KeepSources(from.Names)
-		for i, source := range from.Sources {
-			if !from.OwnTimes() {
-				source.Resume(w.windows.Latest)
-			} else if latest, known := w.windows.Source(from.Names[i]); known {
-				source.Resume(latest)
-			}
+		w.resume(from)
+	}
+	// The rows are saved before their source has confirmed them, so the saved time of a source may lack the last attempts.
+	if w.unconfirmed != watermark.None && w.trustsRows(from) {
+		for _, source := range from.Sources {
+			source.Resume(w.unconfirmed)
+		}
+		w.unconfirmed = watermark.None
+	}
+	w.noteSources(from)
+}
+
+func (w *windowed) resume(from *operator.Upstream) {
+	if w.resumed != nil {
+		w.noteSources(w.resumed)
+	}
+	w.resumed, w.unconfirmed, w.heard = from, watermark.None, w.windows.Running
+	if !from.OwnTimes() {
+		w.unconfirmed = w.windows.Latest
+	}
+	w.windows.KeepSources(from.Names)
+	for i, source := range from.Sources {
+		latest, known := w.windows.Source(from.Names[i])
+		if known {
+			source.Resume(latest)
 		}
 	}
-	if !from.OwnTimes() {
-		return
+}
+
+func (w *windowed) noteSources(from *operator.Upstream) {
+	for i, source := range from.Sources {
+		w.windows.NoteSource(from.Names[i], source.Confirmed())
 	}
-	for _, name := range from.Names {
-		w.windows.SetSource(name, from.Latest(name))
-	}
+}
+
+// trustsRows reports whether the latest row of the windows may move the watermark, although no source has confirmed its time.
+func (w *windowed) trustsRows(from *operator.Upstream) bool {
+	return len(from.Sources) == 0 || w.host.Env().Replayed || w.windows.Running-w.heard >= watermark.Patience
 }
 
 func (w *windowed) wantsProbe(now int64) bool {
@@ -113,12 +140,12 @@ func (w *windowed) accept(p probe) {
 	mark, next := w.listeners.Join(p.Listeners)
 	mark, w.expected = min(mark, p.Mark), watermark.None
 	if next != watermark.Any {
-		w.expected = clock.Sub(min(next, p.Mark, p.Held), w.plan.Alignment.Lateness)
+		w.expected = clock.Sub(min(next, p.Mark, p.Held, p.ceiling), w.plan.Alignment.Lateness)
 	}
 	if mark == watermark.Any {
 		mark = p.own
 	}
-	w.windows.Closed = max(w.windows.Closed, clock.Sub(min(mark, p.Held), w.plan.Alignment.Lateness))
+	w.windows.Closed = max(w.windows.Closed, clock.Sub(min(mark, p.Held, p.ceiling), w.plan.Alignment.Lateness))
 	if w.windows.Closed != watermark.None {
 		w.host.Readings().Watermark.Store(new(clock.Add(w.windows.Closed, w.plan.Alignment.Lateness)))
 	}
@@ -130,7 +157,7 @@ func (w *windowed) noteRows(now int64, beyond bool) {
 	if !beyond {
 		soon = max(soon, clock.Add(now, w.host.DomainTime(operator.UsualProbe)))
 	}
-	w.lastRows, w.nextProbe = now, min(w.nextProbe, soon)
+	w.lastRows, w.heard, w.nextProbe = now, w.windows.Running, min(w.nextProbe, soon)
 }
 
 // planProbe times the next barrier for when an idle source reaches the end of the next window.

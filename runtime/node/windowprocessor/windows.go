@@ -19,6 +19,10 @@ type windowed struct {
 	windows *window.Set
 	probe   probe
 	resumed *operator.Upstream // whose sources were told how far they had come
+	// unconfirmed is the time of the latest row at that moment, until the sources are told of that time too.
+	unconfirmed int64
+	// heard is the running time of that moment, or of the last rows since.
+	heard int64
 	// nextProbe is the domain time of the next barrier of ALIGNED windows. Rows may bring it forward to earliestProbe.
 	nextProbe, earliestProbe int64
 	// lastRows is the domain time at which rows came last, or the task started.
