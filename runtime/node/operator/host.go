@@ -112,7 +112,8 @@ type Scheduler interface {
 	Wakeups() chan struct{}
 	// Urge makes the task call Hooks.Hurry soon. It is safe for concurrent use.
 	Urge()
-	// Call runs a function on the goroutine of the task between two batches, and waits for it. Only other goroutines may use Call.
+	// Call runs a function on the goroutine of the task between two batches, and waits for it. The task first applies a hot change
+	// that is pending. Only other goroutines may use Call.
 	Call(ctx context.Context, run func(own context.Context)) error
 	// Awaits reports whether the task still waits for its saved state. It is safe for concurrent use.
 	Awaits() bool

@@ -50,6 +50,7 @@ type Reemitting interface {
 // it, and the results that came out. Sources are acknowledged, and results are published, only after that write.
 //
 // The lock keeps captures away from the state. A caller holds the lock, unless the comment of a method says otherwise.
+// During Kind.Build, only Limit may be called.
 type WriteAhead interface {
 	sync.Locker
 	// Change runs a function under the lock, and then publishes those of its results that need not wait. The caller does not hold the lock.
@@ -67,7 +68,8 @@ type WriteAhead interface {
 	Taking() bool
 	// Results returns the stored results. A transform only asks how far they have come.
 	Results() *outbox.Outbox
-	// Limit returns what bounds the results on their way. A transform that goes on while they wait for a commit sets its Free in Kind.Build.
+	// Limit returns what bounds the results on their way, and needs no lock. A transform that goes on while its results wait
+	// for a commit sets the field Free in Kind.Build.
 	Limit() *ack.Limit
 
 	// Seen returns the positions of the rows that the state has taken over.

@@ -12,7 +12,7 @@ import (
 // spread makes the hash of the index, which reads both of its ends.
 func spread(hash uint32) uint64 { return uint64(hash)<<32 | uint64(hash) }
 
-// rootOf returns where the index has the root of the key of a row, which may be of other rows with the same state. It is nil
+// rootOf returns where the index has the root of the key of a row, which may lie in another set of the same state. It is nil
 // for a key without rows.
 func (r *Rows) rootOf(of *Rows, id ID) *uint32 {
 	row := of.At(id)
