@@ -180,10 +180,10 @@ func TestWarningsOfJoinsAndTables(t *testing.T) {
 		"CREATE JUNCTION copy FROM l INTO copy;" + join("copy", "LATEST"):                                                                     "ingestor 'l' also feeds the table of join 'j'",
 		"CREATE JUNCTION copy FROM l INTO copy;" + join("copy", "ASOF"):                                                                       "valid",
 
-		totals + join("totals", "WITHIN 1m AFTER"):                      "every version makes pairs of its own",
-		totals + join("totals", "LATEST") + fmt.Sprintf(again, "j", ""): "valid",
-		totals + fmt.Sprintf(again, "totals", ""):                       "write LATEST BY k behind WIDTH ALL",
-		totals + fmt.Sprintf(again, "totals", "LATEST BY k"):            "valid",
+		totals + join("totals", "WITHIN 1m AFTER"):                    "every version makes pairs of its own",
+		totals + join("totals", "ASOF") + fmt.Sprintf(again, "j", ""): "valid",
+		totals + fmt.Sprintf(again, "totals", ""):                     "write LATEST BY k behind WIDTH ALL",
+		totals + fmt.Sprintf(again, "totals", "LATEST BY k"):          "valid",
 		totals + "CREATE JOIN j FROM totals WITH l ON k = right.k MATCH LATEST ON MISSING DROP INTO j;" + fmt.Sprintf(again, "j", ""): "every version counts",
 	} {
 		text := post("l", "TIMESTAMP AT at INTO l") + post("r", "TIMESTAMP AT at INTO r") + steps

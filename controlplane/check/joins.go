@@ -1,7 +1,6 @@
 package check
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -18,7 +17,7 @@ func joinWarnings(graph *registry.Graph, m model.Model) []error {
 	switch m := m.(type) {
 	case *model.WindowProcessor:
 		if m.Latest != nil {
-			t := table{graph: graph, key: m.Latest.Keys, place: "latest", seen: map[model.Key]bool{}}
+			t := table{graph: graph, key: m.Latest.Keys, deletes: m.Latest.Delete != nil, totalled: true, place: "latest", seen: map[model.Key]bool{}}
 			t.tested(m.ModelKey(), predicates(m, ""))
 			warnings = append(warnings, t.judge(m.Inputs)...)
 		}
@@ -28,7 +27,7 @@ func joinWarnings(graph *registry.Graph, m model.Model) []error {
 		if inputs == nil {
 			break
 		}
-		t := table{graph: graph, key: fieldsOf(m.Condition, model.ScopeRight), place: "right", seen: map[model.Key]bool{}}
+		t := table{graph: graph, key: fieldsOf(m.Condition, model.ScopeRight), deletes: len(expressionsAt(m, "match.table.delete")) > 0, place: "right", seen: map[model.Key]bool{}}
 		for _, input := range inputs {
 			t.tested(m.ModelKey(), []model.Expression{input.Where})
 		}
@@ -89,116 +88,17 @@ func undatedSources(graph *registry.Graph, m *model.Join) (warnings []error) {
 	return warnings
 }
 
-// table follows the rows of a table back to their sources. Fields are followed by their names alone.
-type table struct {
-	graph    *registry.Graph
-	key      []string
-	place    string
-	seen     map[model.Key]bool
-	warnings []error
-}
-
-func (t *table) warn(reason, advice string) {
-	t.warnings = append(t.warnings, &failure.IncompleteTable{Reason: reason, Advice: advice, Place: failure.AtPath(t.place)})
-}
-
-func (t *table) judge(inputs []model.Input) []error {
-	for _, relay := range registry.Relays(inputs) {
-		t.follow(relay)
-	}
-	return t.warnings
-}
-
-// follow goes through the steps that pass rows on one by one. What a window or a join makes is no copy of their source.
-func (t *table) follow(relay model.Key) {
-	if t.seen[relay] {
-		return
-	}
-	t.seen[relay] = true
-	for _, output := range t.graph.Feeds(relay) {
-		if output.Kind != record.EdgeKindDelivery {
-			continue
-		}
-		route, _, _ := strings.Cut(output.Path, ".")
-		writer, _ := t.graph.Find(output.From)
-		ingestor, ingests := writer.(*model.Ingestor)
-		switch {
-		case ingests:
-			t.tested(output.From, predicates(writer, route))
-			t.source(ingestor)
-		case model.IsRowWise(writer):
-			t.tested(output.From, predicates(writer, route))
-			for _, input := range t.graph.Feeds(output.From) {
-				t.follow(input.From)
-			}
-		}
-	}
-}
-
-// tested warns of a condition that lets some rows of a key pass, and not others.
-func (t *table) tested(step model.Key, conditions []model.Expression) {
-	for _, condition := range conditions {
-		fields := fieldsOf(condition, model.ScopeBare, model.ScopeMessage, model.ScopeInput, model.ScopeOutput, model.ScopeRight)
-		if at := slices.IndexFunc(fields, func(field string) bool { return !slices.Contains(t.key, field) }); at >= 0 {
-			t.warn(fmt.Sprintf("a WHERE of %s '%s' reads '%s', which is no part of the key, so a row that fails it leaves the former row of its key in place", step.Kind.Text(), step.Name, fields[at]),
-				"let such rows through, and take their keys out with DELETE WHEN")
-			return
-		}
-	}
-}
-
-// source warns of an ingestor that leaves rows out, or does not tell of their end.
-func (t *table) source(m *model.Ingestor) {
-	if t.seen[m.ModelKey()] {
-		return
-	}
-	t.seen[m.ModelKey()] = true
-	switch source := m.Source.(type) {
-	case *model.KafkaSource:
-		t.topic(m, source)
-	case *model.PostgresSource:
-		t.publication(m, source)
-	case *model.EndpointSource, *model.NatsSource, *model.HTTPSource, *model.PrometheusSource, *model.PulsarSource, *model.RabbitMQSource,
-		*model.SQSSource, *model.RedisSource, *model.MQTTSource, *model.ZeroMQSource, *model.WebsocketsSource, *model.SyslogSource,
-		*model.ClientSource, *model.JetStreamSource, *model.RedisStreamSource, *model.FileSource:
-		// These sources have no snapshot or deletions that an ingestor could leave out.
-	}
-}
-
-func (t *table) publication(m *model.Ingestor, source *model.PostgresSource) {
-	if source.WithoutSnapshot {
-		t.warn("ingestor '"+m.Name+"' skips the rows that its tables already hold", "leave WITHOUT SNAPSHOT out")
-	}
-	var read []string
-	model.Expressions(m, func(_ string, e model.Expression) { read = append(read, fieldsOf(e, model.ScopeMetadata)...) })
-	if !slices.Contains(read, "deleted") && !slices.Contains(read, "operation") {
-		t.warn("ingestor '"+m.Name+"' passes a delete on like any other row, so a deleted key stays", "SET gone = metadata.deleted in its route, and write DELETE WHEN gone")
-	}
-}
-
-func (t *table) topic(m *model.Ingestor, kafka *model.KafkaSource) {
-	found, _ := t.graph.Find(model.Key{Kind: model.KindClient, Name: kafka.Client})
-	if client, is := found.(*model.Client); is && !readsFromStart(client) {
-		t.warn("ingestor '"+m.Name+"' skips the records that its topic already holds", "add 'auto.offset.reset' = 'earliest' to the CONFIG of client '"+client.Name+"'")
-	}
-	if kafka.Tombstones == model.TombstonesSkip {
-		t.warn("ingestor '"+m.Name+"' skips tombstones, so a deleted key stays", "write ON TOMBSTONE KEEP and a DELETE WHEN for such rows, or ON TOMBSTONE FAIL if the topic has none")
-	}
-}
-
-// readsFromStart is true too for a value that the user may not see.
-func readsFromStart(client *model.Client) (earliest bool) {
-	for _, entry := range client.Config {
-		if strings.EqualFold(entry.Key, "auto.offset.reset") {
-			earliest = slices.Contains([]string{"earliest", "smallest", "beginning", registry.Mask}, strings.ToLower(strings.TrimSpace(entry.Value)))
-		}
-	}
-	return earliest
-}
-
-// joinedTable warns of a join before the table of MATCH LATEST. The rows that wait in it count as arrived.
+// joinedTable warns of a join or a running total before the table of MATCH LATEST. The rows that wait there count as arrived.
 func joinedTable(graph *registry.Graph, m *model.Join) []error {
 	for _, step := range graph.Upstream(registry.Relays(m.Right.Inputs)...) {
+		found, _ := graph.Find(step)
+		window, aggregates := found.(*model.WindowProcessor)
+		if aggregates && window.Emit != nil {
+			return []error{&failure.IncompleteTable{
+				Reason: "MATCH LATEST does not wait for the next emission of window processor '" + step.Name + "', so a left row may get an earlier total or none",
+				Advice: "join with final results where they must be exact; for files, leave EMIT EACH out", Place: failure.AtPath("right"),
+			}}
+		}
 		if graph.JoinsSides(step) {
 			return []error{&failure.IncompleteTable{
 				Reason: "MATCH LATEST does not wait for the rows that wait in join '" + step.Name + "'",
@@ -231,7 +131,7 @@ func committedTable(graph *registry.Graph, m *model.Join) (warnings []error) {
 
 // unpausedSources finds the left sources of MATCH LATEST that also feed such a table. Pausing them could stop both joins.
 func unpausedSources(graph *registry.Graph, m *model.Join) (warnings []error) {
-	left := graph.Upstream(registry.Relays(m.Left.Inputs)...)
+	left := leftUpstream(graph, m.ModelKey())
 	for _, other := range graph.Models() {
 		join, is := other.(*model.Join)
 		if !is {
@@ -248,6 +148,39 @@ func unpausedSources(graph *registry.Graph, m *model.Join) (warnings []error) {
 		}
 	}
 	return warnings
+}
+
+// leftFeeds lists what brings rows to a step or relay, without the right side of a join.
+func leftFeeds(graph *registry.Graph, key model.Key) (feeds []model.Key) {
+	for _, feed := range graph.Feeds(key) {
+		if key.Kind != model.KindJoin || !strings.HasPrefix(feed.Path, "right") {
+			feeds = append(feeds, feed.From)
+		}
+	}
+	return feeds
+}
+
+// leftUpstream lists a step and all that reaches it, without the right sides of joins.
+func leftUpstream(graph *registry.Graph, step model.Key) []model.Key {
+	list, seen := []model.Key{step}, map[model.Key]bool{step: true}
+	for i := 0; i < len(list); i++ {
+		for _, before := range leftFeeds(graph, list[i]) {
+			if !seen[before] {
+				list, seen[before] = append(list, before), true
+			}
+		}
+	}
+	return list
+}
+
+// expressionsAt lists the expressions of a model whose paths begin with a prefix.
+func expressionsAt(m model.Model, prefix string) (list []model.Expression) {
+	model.Expressions(m, func(path string, e model.Expression) {
+		if strings.HasPrefix(path, prefix) {
+			list = append(list, e)
+		}
+	})
+	return list
 }
 
 // fieldsOf lists the fields that an expression reads in some scopes.

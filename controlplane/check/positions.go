@@ -1,8 +1,6 @@
 package check
 
 import (
-	"strings"
-
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/contract"
 	"nervix/generated/connector"
@@ -63,10 +61,8 @@ func (p *positions) follow(at way) {
 		p.warn(at.key, "is DETACHED", "leave DETACHED out")
 		return
 	}
-	for _, feed := range p.graph.Feeds(at.key) {
-		if at.key.Kind != model.KindJoin || !strings.HasPrefix(feed.Path, "right") {
-			p.follow(way{feed.From, at.numbered || model.IsStateful(m)})
-		}
+	for _, before := range leftFeeds(p.graph, at.key) {
+		p.follow(way{before, at.numbered || model.IsStateful(m)})
 	}
 }
 

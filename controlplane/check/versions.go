@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/registry"
+	"nervix/generated/connector"
 	"nervix/generated/failure"
 	"nervix/generated/function"
 	"nervix/generated/model"
@@ -84,18 +85,27 @@ func judgeOf(m model.Model) func(*versions) *failure.ChangingResults {
 			return &failure.ChangingResults{Effect: "this key lets only the first one pass", Advice: "add a field with window_version() to the key", Place: failure.AtPath("keys[0]")}
 		}
 	case *model.Emitter:
-		switch sink := m.Sink.(type) {
-		case *model.PostgresSink:
-			return judgeTable(sink.Conflict, sink.Values)
-		case *model.MySQLSink:
-			return judgeTable(sink.Conflict, sink.Values)
-		case *model.MongoDBSink:
-			return judgeTable(sink.Conflict, sink.Values)
+		conflict, resolves := conflictOf(m.Sink)
+		if resolves {
+			return judgeTable(conflict, connector.UseSink(m.Sink).Columns)
 		}
 	case *model.Ingestor, *model.Reingestor, *model.Generator, *model.Junction, *model.Reorderer, *model.Inferencer, *model.WASMProcessor,
 		*model.LookupJoin:
 	}
 	return nil
+}
+
+// conflictOf returns the ON CONFLICT of a sink, which may be nil, and whether the sink can have that clause.
+func conflictOf(sink model.Sink) (*model.Conflict, bool) {
+	switch sink := sink.(type) {
+	case *model.PostgresSink:
+		return sink.Conflict, true
+	case *model.MySQLSink:
+		return sink.Conflict, true
+	case *model.MongoDBSink:
+		return sink.Conflict, true
+	}
+	return nil, false
 }
 
 func judgeTable(conflict *model.Conflict, values []model.ColumnValue) func(*versions) *failure.ChangingResults {

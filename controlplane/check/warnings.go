@@ -73,7 +73,7 @@ func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 			all = append(all, PaceWarnings(graph, stored.(*model.Ingestor))...) // it may have kept a mode that the statement leaves out
 		}
 	case *model.Emitter:
-		all = append(all, positionWarnings(graph, m)...)
+		all = slices.Concat(all, positionWarnings(graph, m), copyWarnings(graph, m))
 	case *model.UDF:
 		if m.Body == nil {
 			all = append(all, script.Warnings(m)...)
