@@ -311,7 +311,9 @@ func (s *barriers) accept(i int, b *operator.Probe, waitingFor *WaitingFor) {
 		}
 		return
 	}
-	expected := func(r message.SourceReading) bool { return r.Progress.Mark == watermark.Any && r.Silence < question.Idle }
+	expected := func(r message.SourceReading) bool {
+		return r.Progress.Mark == watermark.Any && r.Silence < question.Idle
+	}
 	if slices.ContainsFunc(b.Side.Readings, expected) { // after IDLE, silence is meant to move the time to the present
 		answer.Mark, answer.Next = min(answer.Mark, at.timing.ceiling), min(answer.Next, at.timing.ceiling)
 	}
