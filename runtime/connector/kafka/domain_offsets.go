@@ -130,8 +130,8 @@ func follow(present, next *checkpoint.Offsets, busy []int32) *checkpoint.Offsets
 		}
 	}
 	for _, partition := range busy {
-		from, known := position(present, partition)
-		to, stays := position(next, partition)
+		from, known := findPartition(present, partition)
+		to, stays := findPartition(next, partition)
 		if known && stays {
 			next.Partitions[to].Next = present.Partitions[from].Next
 		}
@@ -171,15 +171,15 @@ func advance(offsets *checkpoint.Offsets, records []*kgo.Record) *checkpoint.Off
 	next := *offsets
 	next.Partitions = slices.Clone(offsets.Partitions)
 	for _, record := range records {
-		if at, known := position(&next, record.Partition); known {
+		if at, known := findPartition(&next, record.Partition); known {
 			next.Partitions[at].Next = max(next.Partitions[at].Next, record.Offset+1)
 		}
 	}
 	return &next
 }
 
-// position finds a partition.
-func position(offsets *checkpoint.Offsets, partition int32) (int, bool) {
+// findPartition finds a partition.
+func findPartition(offsets *checkpoint.Offsets, partition int32) (int, bool) {
 	return slices.BinarySearchFunc(offsets.Partitions, partition, func(p checkpoint.PartitionOffset, wanted int32) int {
 		return int(p.Partition) - int(wanted)
 	})

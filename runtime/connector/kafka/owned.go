@@ -320,7 +320,7 @@ func (o *owned) consume(ctx context.Context, partitions []int32) error {
 	watch := &watch{changed: func(err error) { o.Report(err, retryDelay(1)) }}
 	offsets, at := o.domainOffsets.current(o.name), map[int32]kgo.Offset{}
 	for _, partition := range partitions {
-		if index, known := position(offsets, partition); known {
+		if index, known := findPartition(offsets, partition); known {
 			at[partition] = kgo.NewOffset().At(offsets.Partitions[index].Next)
 		}
 	}

@@ -59,7 +59,7 @@ func (s *saved) at(partition int32) int64 {
 	if s.offsets == nil {
 		return -1
 	}
-	if at, known := position(s.offsets, partition); known {
+	if at, known := findPartition(s.offsets, partition); known {
 		return s.offsets.Partitions[at].Next
 	}
 	return -1

@@ -46,7 +46,7 @@ func (g *groupMember) goBack(ctx context.Context, p *partitions, id kadm.TopicID
 	for _, partition := range due {
 		committed, at := offsets[partition].EpochOffset().Offset, starts[partition]
 		// In another log the archived offsets mean nothing, and those of the group may have been translated for it.
-		switch index, known := position(archived, partition); {
+		switch index, known := findPartition(archived, partition); {
 		case another:
 			at = max(at, committed)
 			p.replace(id)
