@@ -292,27 +292,60 @@ func (s *source) checkBacklog(ctx context.Context) {
 	if s.patterned {
 		interval = topologyAge
 	}
+	var explained time.Time
 	for clock.Sleep(ctx, interval) {
+		var ends map[string]map[int32]int64
+		var behind []int32
 		if progress.Watched() {
 			report := progress.CheckBacklog()
 			// A broker that hangs must not look like one that has nothing.
 			slow := time.AfterFunc(time.Second, func() { report(unknown) })
-			behind, ends := s.behind(ctx, client)
+			behind, ends = s.behind(ctx, client)
 			slow.Stop()
 			report(behind)
 			for topic, ends := range ends {
 				s.topic(topic).beginLaps(behind, ends)
 			}
 		}
+		if len(behind) == 0 {
+			s.config.Notices.Show(openTransaction, "")
+		} else if time.Since(explained) >= time.Second {
+			s.config.Notices.Show(openTransaction, s.describeTransaction(ctx, client, ends))
+			explained = time.Now()
+		}
 	}
 }
 
-// behind returns the ascending lanes that have records to read, and the offsets up to which no transaction is open.
+const openTransaction = "open transaction"
+
+// describeTransaction names the first partition that an open transaction keeps from being read to its end; empty for none.
+func (s *source) describeTransaction(ctx context.Context, client *kgo.Client, ends map[string]map[int32]int64) string {
+	topics := slices.Sorted(maps.Keys(ends))
+	stable, _ := list(ctx, kadm.NewClient(client).ListCommittedOffsets, topics...) // the wait does not depend on the answer
+	for _, topic := range topics {
+		for _, number := range slices.Sorted(maps.Keys(stable[topic])) {
+			first := stable[topic][number]
+			if first < ends[topic][number] && !s.topic(topic).hasFetched(number, first) {
+				return fmt.Sprintf("windows and joins wait until a producer ends its transaction at offset %d of topic '%s' partition %d", first, topic, number)
+			}
+		}
+	}
+	return ""
+}
+
+func (p *partitions) hasFetched(number int32, offset int64) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.at(number).next > offset
+}
+
+// behind returns the ascending lanes that have records to read, and the high watermarks. The last stable offsets would not
+// do as ends: an open transaction holds them still, and hides the records of all producers behind them.
 func (s *source) behind(ctx context.Context, client *kgo.Client) (lanes []int32, ends map[string]map[int32]int64) {
 	admin := kadm.NewClient(client)
 	found, err := s.find(ctx, client)
 	if err == nil {
-		ends, _ = list(ctx, admin.ListCommittedOffsets, found.Names()...)
+		ends, _ = list(ctx, admin.ListEndOffsets, found.Names()...)
 	}
 	if ends == nil {
 		return unknown, nil
