@@ -11,7 +11,7 @@ type Log struct {
 	// ID is the same in every process, and is stored.
 	ID uint64
 	// Committed is the offset of the first record that may come again, also after a crash. It goes back only when
-	// somebody has rewound the source on purpose.
+	// somebody has rewound the source on purpose, or when the reader is Repeating.
 	Committed atomic.Int64
 	// Opened is when the reader was given the log, in Unix nanoseconds. A former reader may still deliver rows with an
 	// old Committed, so a lower one is a rewind only if it comes with a later Opened. 0 is a reader that does not tell.
@@ -20,6 +20,10 @@ type Log struct {
 
 // NeverRewound is the Opened of a log whose Committed never goes back.
 const NeverRewound = -1
+
+// Repeating is the Opened of a reader that may have gone back only because its offset was lost. It lies before every real
+// opening, so a lower Committed is no rewind.
+const Repeating = 1
 
 // Open begins to read the log from an offset.
 func (l *Log) Open(committed int64) { l.Set(committed, max(time.Now().UnixNano(), l.Opened.Load()+1)) }

@@ -20,10 +20,13 @@ type progress interface {
 }
 
 // groupProgress leaves offsets to the consumer group at the broker.
-type groupProgress struct{ client *kgo.Client }
+type groupProgress struct {
+	client *kgo.Client
+	source *source
+}
 
 func (g groupProgress) commit(ctx context.Context, records []*kgo.Record) error {
-	return g.client.CommitRecords(ctx, records...)
+	return g.client.CommitRecords(kgo.PreCommitFnContext(ctx, g.source.attachTrails), records...)
 }
 
 func (g groupProgress) mark(records []*kgo.Record) { g.client.MarkCommitRecords(records...) }

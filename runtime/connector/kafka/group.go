@@ -30,7 +30,9 @@ type groupMember struct {
 	joining atomic.Bool
 	// instanceID is nil for a dynamic member.
 	instanceID *string
-	rebalanced bool // it belongs to the callbacks
+	// These belong to the callbacks.
+	rebalanced bool
+	stored     []kmsg.OffsetFetchResponseGroupTopic
 }
 
 func (g *groupMember) options(watch *watch, topics []string) []kgo.Opt {
@@ -38,7 +40,7 @@ func (g *groupMember) options(watch *watch, topics []string) []kgo.Opt {
 	options := append(
 		s.clientOptions(watch), kgo.ConsumerGroup(*s.plan.ConsumerGroup), kgo.ConsumeTopics(topics...), kgo.BlockRebalanceOnPoll(),
 		kgo.OnPartitionsAssigned(g.assigned), kgo.OnPartitionsRevoked(g.revoked), kgo.OnPartitionsLost(g.lost),
-		kgo.AdjustFetchOffsetsFn(g.locate), kgo.WithHooks(g),
+		kgo.OnOffsetsFetched(g.offsetsFetched), kgo.AdjustFetchOffsetsFn(g.locate), kgo.WithHooks(g),
 	)
 	if g.instanceID != nil {
 		options = append(options, kgo.InstanceID(*g.instanceID))
@@ -60,7 +62,7 @@ func (g *groupMember) join(ctx context.Context, topics []string) (err error) {
 	if g.client, err = kgo.NewClient(append(g.options(watch, topics), kgo.WithContext(life))...); err != nil {
 		return s.Unavailable(err)
 	}
-	g.progress = groupProgress{g.client}
+	g.progress = groupProgress{g.client, s}
 	close(g.made)
 	cutting.Go(func() { g.cutJoin(ctx, life, cut) })
 	defer g.leave(life, cut)
@@ -98,6 +100,7 @@ func (g *groupMember) locateIn(ctx context.Context, p *partitions, offsets map[i
 	if err := g.goBack(ctx, p, id, offsets); err != nil {
 		return err
 	}
+	g.findTrails(ctx, p, id, offsets)
 	// Without the starts the client library finds a deleted offset, and the first record behind it shows the gap.
 	var starts map[int32]int64
 	if s.reset != resetNone {
@@ -141,7 +144,7 @@ func (g *groupMember) locateIn(ctx context.Context, p *partitions, offsets map[i
 		p.begin(partition, at)
 	}
 	if p.gaps.skipped(starts, beginnings, p.known.follows); len(before) > 0 {
-		if err := g.client.CommitRecords(ctx, before...); err != nil {
+		if err := g.progress.commit(ctx, before); err != nil {
 			return err
 		}
 	}

@@ -51,6 +51,7 @@ type partition struct {
 	owner *member
 	topic [16]byte
 	log   *ack.Log // nil before the first record
+	trail trail
 	// next is the offset that the owner fetches next, and settled that of the first record that is not done.
 	next, settled int64
 	// continues tells that a record at next is due. Without it the reader begins wherever the log does.
@@ -170,7 +171,7 @@ func (p *partitions) begin(number int32, committed int64) {
 		at.settled, at.lapped = committed, nil
 	}
 	if at.next, at.settled = committed, max(at.settled, committed); at.log != nil {
-		at.log.Open(committed)
+		at.open(committed)
 	}
 }
 
@@ -216,9 +217,12 @@ func (p *partitions) fetched(topic [16]byte, start int64, records []*kgo.Record)
 	at.continues = true
 	// Offsets go back when the topic was made anew or its log was cut.
 	if at.log == nil || at.topic != topic || first.Offset < at.next {
+		if first.Offset < at.next {
+			at.trail = newTrail()
+		}
 		at.topic, at.settled, at.lapped = topic, first.Offset, nil
 		at.log = &ack.Log{ID: xxh3.HashString(fmt.Sprintf("%s %x %d", p.reader, topic, first.Partition))}
-		at.log.Open(min(first.Offset, at.next))
+		at.open(min(first.Offset, at.next))
 	}
 	at.next = records[len(records)-1].Offset + 1
 	return at.log, at.settled

@@ -173,9 +173,15 @@ var (
 	savedTracks    = nodestate.IntegerSchema("log", "path", "items", "opened", "used")
 )
 
-// trackMemory is how long a track without positions keeps its floor. A former owner that was frozen may deliver a row
-// from below it when it goes on.
-const trackMemory = 24 * time.Hour
+// memory is how long a track without positions keeps its floor. A former owner that was frozen may deliver a row from
+// below the floor when it goes on. A reader that can go back may lose its offset much later: Kafka keeps it for a week.
+func (t *track) memory() time.Duration {
+	const day = 24 * time.Hour
+	if t.opened > 0 {
+		return 365 * day
+	}
+	return day
+}
 
 // Capture adds the tracks that have changed, or all.
 func (p *Set) Capture(changes *nodestate.Changes, whole bool) {
@@ -193,7 +199,7 @@ func (p *Set) capture(whole bool) (tracks, records, items []int64, live int) {
 		if t.prune(); t.changed {
 			t.used = now
 		}
-		if len(t.words) == 0 && now-t.used > int64(trackMemory.Seconds()) {
+		if len(t.words) == 0 && now-t.used > int64(t.memory().Seconds()) {
 			delete(p.tracks, id)
 			continue
 		}

@@ -2,6 +2,8 @@ package position
 
 import (
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -77,4 +79,16 @@ func TestALowerOffsetOfALaterReaderIsARewind(t *testing.T) {
 		require.True(t, isNew(p, 0, opened, 12))
 		require.False(t, isNew(p, 0, opened, 12))
 	}
+}
+
+func TestAFloorOutlastsTheOffsetsOfABroker(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		for opened, forgotten := range map[int64]bool{200: false, ack.Repeating: false, ack.NeverRewound: true} {
+			p := &Set{}
+			require.False(t, isNew(p, 10, opened, 3))
+			p = reloaded(t, p)
+			time.Sleep(30 * 24 * time.Hour)
+			require.Equal(t, forgotten, isNew(reloaded(t, p), 0, min(opened, ack.Repeating), 3))
+		}
+	})
 }

@@ -1,0 +1,108 @@
+package kafka
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"nervix/runtime/ack"
+)
+
+// trail tells how a group has come to its offset in a partition. Each commit passes the trail to the next reader in its
+// metadata. An offset without a trail was set by somebody else, who may want the records to count again.
+type trail struct {
+	// since is when a reader last found such an offset, in Unix nanoseconds. It is 0 if the group began without an offset.
+	since int64
+	// repeats lies just beyond where the partition ended when the group had no offset. A reader that begins before it is
+	// ack.Repeating. That includes the first reader of an empty partition, which must not seem later than its successor.
+	repeats int64
+}
+
+// trailFormat begins with the offset, because a tool may change an offset and keep its metadata.
+const trailFormat = "nervix %d %d %d"
+
+func newTrail() trail { return trail{since: time.Now().UnixNano()} }
+
+// open begins a reading of the log. The lock of the partitions is held.
+func (at *partition) open(committed int64) {
+	// Without topic IDs, a missing offset may also belong to a new topic, whose records must all count.
+	if at.trail.since == 0 && at.topic == [16]byte{} {
+		at.trail = newTrail()
+	}
+	if committed < at.trail.repeats {
+		at.log.Set(committed, ack.Repeating)
+	} else {
+		at.log.Open(committed)
+	}
+}
+
+// offsetsFetched keeps the answer for locate, which the client library calls next, without the metadata.
+func (g *groupMember) offsetsFetched(_ context.Context, _ *kgo.Client, answer *kmsg.OffsetFetchResponse) error {
+	g.stored = answer.Groups[0].Topics
+	return nil
+}
+
+// findTrails gives assigned partitions the trails of their committed offsets, which are negative where the group has none.
+func (g *groupMember) findTrails(ctx context.Context, p *partitions, id kadm.TopicID, offsets map[int32]kgo.Offset) {
+	trails := g.storedTrails(p.topic, id, offsets)
+	var ends map[int32]int64
+	var err error
+	for number, offset := range offsets {
+		found, stored := trails[number]
+		if offset.EpochOffset().Offset < 0 {
+			if ends == nil && err == nil {
+				ends, err = p.offsets(ctx, kadm.NewClient(g.client).ListEndOffsets)
+			}
+			found = trail{repeats: ends[number] + 1}
+			if err != nil {
+				found.repeats = math.MaxInt64 // one partition without a leader must not stop the others
+			}
+		} else if !stored {
+			found = newTrail()
+		}
+		p.mu.Lock()
+		p.at(number).trail = found
+		p.mu.Unlock()
+	}
+}
+
+// storedTrails returns the trails that were committed with exactly these offsets.
+func (g *groupMember) storedTrails(name string, id kadm.TopicID, offsets map[int32]kgo.Offset) map[int32]trail {
+	trails := map[int32]trail{}
+	for _, topic := range g.stored {
+		if topic.Topic != name && (topic.Topic != "" || topic.TopicID != id) {
+			continue
+		}
+		for _, stored := range topic.Partitions {
+			if stored.Metadata == nil {
+				continue
+			}
+			var offset int64
+			var found trail
+			_, err := fmt.Sscanf(*stored.Metadata, trailFormat, &offset, &found.since, &found.repeats)
+			if err == nil && offset == offsets[stored.Partition].EpochOffset().Offset {
+				trails[stored.Partition] = found
+			}
+		}
+	}
+	return trails
+}
+
+func (s *source) attachTrails(request *kmsg.OffsetCommitRequest) error {
+	for _, topic := range request.Topics {
+		p := s.topic(topic.Topic)
+		p.mu.Lock()
+		for i := range topic.Partitions {
+			commit := &topic.Partitions[i]
+			current := p.at(commit.Partition).trail
+			commit.Metadata = new(fmt.Sprintf(trailFormat, commit.Offset, current.since, current.repeats))
+		}
+		p.mu.Unlock()
+	}
+	return nil
+}

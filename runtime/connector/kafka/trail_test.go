@@ -1,0 +1,86 @@
+package kafka
+
+import (
+	"context"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"github.com/twmb/franz-go/pkg/kadm"
+
+	"nervix/runtime/ack"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/connectortest"
+	"nervix/runtime/node/position"
+)
+
+// tap shows the position of each record before its admission.
+type tap struct {
+	connectortest.Graph
+	see func(ack.Position)
+}
+
+func (g *tap) Admit(ctx context.Context, payloads connector.Payloads) (connector.Attempt, error) {
+	for _, at := range payloads.Positions {
+		g.see(ack.Position{Log: at.Log, Offset: at.Offset})
+	}
+	return g.Graph.Admit(ctx, payloads)
+}
+
+// readTo runs a source that sees the records up to the last one, and ends without the commit of that record.
+func (r *reader) readTo(last string, see func(ack.Position)) {
+	ctx, cancel := context.WithTimeout(r.t.Context(), patience)
+	defer cancel()
+	graph := &tap{see: see}
+	graph.Acknowledged = true
+	graph.Outcome = func(record string, _ int) (<-chan struct{}, error) {
+		if record != last {
+			return nil, nil
+		}
+		cancel()
+		return nil, connectortest.ErrFailed
+	}
+	source, err := System().OpenSource(ctx, r.config)
+	require.NoError(r.t, err)
+	require.NoError(r.t, source.Run(ctx, graph))
+	require.Contains(r.t, graph.Records(), last)
+}
+
+// setBack changes the offset of the group and keeps its metadata.
+func (r *reader) setBack(to int64) {
+	admin := kadm.NewClient(r.foreign)
+	stored, err := admin.FetchOffsets(r.t.Context(), "g")
+	require.NoError(r.t, err)
+	offset := stored["t"][0].Offset
+	offset.At = to
+	require.NoError(r.t, admin.CommitAllOffsets(r.t.Context(), "g", kadm.Offsets{"t": {0: offset}}))
+}
+
+func TestRecordsCountAgainIfTheOffsetWasSetBackButNotIfItWasForgotten(t *testing.T) {
+	for _, reset := range []string{"earliest", ""} {
+		t.Run(reset, func(t *testing.T) {
+			t.Parallel()
+			r := newReader(t, new("g"), reset)
+			produce(t, r.foreign, 0, numbers(2, 7)...)
+			var seen position.Set
+			countTo := func(last string) (counted []int64) {
+				r.readTo(last, func(at ack.Position) {
+					seen.BeginBatch()
+					if seen.Add(at) {
+						counted = append(counted, at.Offset)
+					}
+				})
+				return counted
+			}
+			countTo("4")
+			_, err := kadm.NewClient(r.foreign).DeleteGroup(t.Context(), "g")
+			require.NoError(t, err)
+			require.Empty(t, countTo("0"))
+			require.Contains(t, connectortest.Standing(r.config.Notices, "repeated records"), "had no offsets")
+			require.Empty(t, countTo("2"))
+			require.Equal(t, []int64{5}, countTo("5"), "a restart during the repetition is no rewind either")
+
+			r.setBack(3)
+			require.Equal(t, []int64{3, 4, 5, 6}, countTo("6"))
+		})
+	}
+}
