@@ -80,6 +80,7 @@ func (s *Server) openMember() error {
 	s.topology, c.consensus.Self.Address, c.sessions.Nodes, c.sessions.Pipe = m, endpoint, m.clientEndpoints, m.openPipe
 	m.thaw = newThaw(m, s.log)
 	c.host.Stale = m.thaw.hold
+	c.host.Permit = m.thaw.permit
 	c.member.Addresses = cluster.Addresses{
 		Session: advertised(c.advertise.sessions, c.listen.sessions, l.session, endpoint),
 		Console: s.sharedConsole(),

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"nervix/controlplane/scheduler"
+	"nervix/controlplane/state"
 	"nervix/generated/model"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
@@ -56,13 +57,14 @@ func (o ownership) ID() string { return o.id }
 
 func (o ownership) Confirmed(ctx context.Context) bool {
 	view, err := o.commands.Read(ctx)
+	return err == nil && o.owns(view, o.domain, o.step)
+}
+
+func (s *Server) owns(view *state.View, domain string, step model.Key) bool {
+	d, err := view.Domain(domain)
 	if err != nil {
 		return false
 	}
-	d, err := view.Domain(o.domain)
-	if err != nil {
-		return false
-	}
-	scheduled := scheduler.Find(d.Schedule, o.step)
-	return scheduled != nil && scheduled.Primary == o.settings.NodeID
+	scheduled := scheduler.Find(d.Schedule, step)
+	return scheduled != nil && scheduled.Primary == s.settings.NodeID
 }

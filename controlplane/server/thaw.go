@@ -8,6 +8,9 @@ import (
 
 	"nervix/controlplane/agent"
 	"nervix/controlplane/state"
+	"nervix/generated/model"
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 )
@@ -35,6 +38,8 @@ type thawing interface {
 	committed(ctx context.Context) revisions
 	// installed returns the revision of the cluster that a domain was last installed from.
 	installed(domain string) uint64
+	// ownsEmitter reports whether the latest schedule that the node knows of gives it an emitter.
+	ownsEmitter(domain, name string) bool
 }
 
 // thaw keeps records waiting after the process has stood still for so long that the node may be lost. Its graph would accept
@@ -56,6 +61,8 @@ type pulse struct {
 	thawed time.Time
 	// before are the revisions from before that freeze, and after those that the leader has told since; nil until it has.
 	before, after revisions
+	// answered is the last pulse in which a leader has told the revisions. It outlasts thawTimeout, as the backoff of an emitter may.
+	answered *pulse
 }
 
 func newThaw(node thawing, log *slog.Logger) *thaw { return &thaw{node: node, log: log} }
@@ -66,6 +73,27 @@ func (t *thaw) hold(domain string) *connector.Held {
 	case p == nil:
 	case time.Until(p.late) < 0, !p.thawed.IsZero() && t.lacks(p, domain):
 		return &connector.Held{Released: p.next, Lossless: true}
+	}
+	return nil
+}
+
+// permit implements execution.Config.Permit. Unlike hold it does not wait for the installation, which drains the emitter.
+//
+// The schedule alone does not decide, because an emitter that is moved or dropped on purpose still writes its last rows.
+func (t *thaw) permit(ctx context.Context, domain string, emitter revision.Identity, fenced bool) error {
+	p := t.last.Load()
+	for p != nil && (time.Until(p.late) < 0 || !p.thawed.IsZero() && p.after == nil) {
+		select {
+		case <-p.next:
+			p = t.last.Load()
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	// A domain that was dropped during the freeze has no revision by which to tell it from a later namesake.
+	outdated := p != nil && p.answered != nil && t.lacks(p.answered, domain) && (p.after != nil || p.answered.after(domain) != 0)
+	if (fenced || outdated) && !t.node.ownsEmitter(domain, emitter.Name) {
+		return ack.ErrStopped
 	}
 	return nil
 }
@@ -97,12 +125,15 @@ func (t *thaw) beat(ctx context.Context) {
 	}
 	switch since := now.Sub(p.thawed); {
 	case now.After(p.late):
-		t.log.Warn("this process has stood still, and the node may count as lost; its ingestors wait until it is up to date")
+		t.log.Warn("this process has stood still, and the node may count as lost; its ingestors and emitters wait until it is up to date")
 		p.thawed, p.after = now, nil
 	case p.thawed.IsZero() || since >= thawTimeout:
-		p = pulse{before: applied}
+		p = pulse{before: applied, answered: p.answered}
 	case p.after == nil && since >= thawDelay:
 		p.after = t.ask(ctx)
+		if p.after != nil {
+			p.answered = &p
+		}
 	}
 	// The leader counts from its last heartbeat, which may have come some time before the freeze.
 	p.late, p.next = now.Add(max(t.node.unavailability()/3*2, shortestFreeze)), make(chan struct{})
@@ -135,4 +166,8 @@ func (m *member) installed(domain string) uint64 {
 		return d.Snapshot().Revision.ClusterRevision
 	}
 	return 0
+}
+
+func (m *member) ownsEmitter(domain, name string) bool {
+	return m.owns(m.state.View(), domain, model.Key{Kind: model.KindEmitter, Name: name})
 }

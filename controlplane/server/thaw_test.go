@@ -8,6 +8,9 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
 )
 
 // frozenNode has the domains moved and same. The test makes its pulses, so a freeze is a time without them.
@@ -21,9 +24,10 @@ func at(moved uint64) revisions {
 	return func(domain string) uint64 { return map[string]uint64{"moved": moved, "same": 2}[domain] }
 }
 
-func (*frozenNode) unavailability() time.Duration { return 3 * time.Second }
-func (*frozenNode) applied() revisions            { return at(1) }
-func (n *frozenNode) installed(string) uint64     { return n.runs }
+func (*frozenNode) unavailability() time.Duration   { return 3 * time.Second }
+func (*frozenNode) applied() revisions              { return at(1) }
+func (n *frozenNode) installed(string) uint64       { return n.runs }
+func (*frozenNode) ownsEmitter(_, name string) bool { return name == "kept" }
 
 func (n *frozenNode) committed(ctx context.Context) revisions {
 	if n.log == 0 {
@@ -75,5 +79,28 @@ func TestPostsGoOnAfterAFreezeWithoutALeader(t *testing.T) {
 func TestShortFreezeHoldsNoPost(t *testing.T) {
 	freeze(t, 1500*time.Millisecond, func(t *testing.T, n *frozenNode) {
 		require.Equal(t, [2][2]bool{}, [2][2]bool{n.live(t.Context(), 0), n.live(t.Context(), pulseInterval)})
+	})
+}
+
+func TestEmittersWriteAfterAFreezeOnlyIfTheyAreStillOwned(t *testing.T) {
+	freeze(t, 3*time.Second, func(t *testing.T, n *frozenNode) {
+		permit := func(name string, fenced bool) error {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
+			defer cancel()
+			return n.permit(ctx, "moved", revision.Identity{Name: name}, fenced)
+		}
+		require.ErrorIs(t, permit("kept", false), context.DeadlineExceeded, "a write comes before the first pulse")
+		n.live(t.Context(), time.Second)
+		require.ErrorIs(t, permit("kept", false), context.DeadlineExceeded, "no leader has answered")
+		n.log = 5
+		for _, wait := range []time.Duration{time.Second, 2 * thawTimeout} {
+			n.live(t.Context(), wait)
+			require.NoError(t, permit("kept", false))
+			require.ErrorIs(t, permit("lost", false), ack.ErrStopped)
+		}
+		n.runs = 5
+		require.NoError(t, permit("lost", false), "a later move drains the emitter")
+		require.ErrorIs(t, permit("lost", true), ack.ErrStopped)
+		require.NoError(t, permit("kept", true))
 	})
 }

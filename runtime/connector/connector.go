@@ -283,6 +283,9 @@ type SinkConfig struct {
 	Columns []revision.Field
 	// Catalog is the second client of an Iceberg sink, made by Instantiate.
 	Catalog *revision.Client
+	// Permit fails if the emitter must not write any more; it may be nil. The emitter asks before each Publish. A sink that
+	// overwrites stored rows also asks before each write, because the node may have stood still since the last write.
+	Permit func(ctx context.Context) error
 	// Written and Ownership are for a sink with EXACTLY ONCE. Ownership is nil outside a server.
 	Written   Positions
 	Ownership Ownership

@@ -146,7 +146,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 		Shared: d.layout.shared, Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
 		Content: d.config.Content, Secrets: d.config.Secrets, Guests: d.config.Guests, Saves: d.config.Store != nil, Evicted: d.Evicted,
-		Flow: summaries.Flow, Replayed: d.config.replayed, Ownership: d.config.Ownership, Stale: d.config.Stale, Rewind: d.config.Rewind,
+		Flow: summaries.Flow, Replayed: d.config.replayed, Ownership: d.config.Ownership, Stale: d.config.Stale, Permit: d.config.Permit, Rewind: d.config.Rewind,
 		Offsets: d.held.Offsets(desired, d.layout.runs), Backlogs: d.held.Backlogs(desired, d.layout.runs), Sessions: d.held.Sessions(desired),
 	}
 	if d.config.HostIdentity != nil {

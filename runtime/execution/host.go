@@ -91,6 +91,8 @@ type Config struct {
 	// Stale returns what keeps the records of a domain waiting while others may run it without this node; nil for nothing.
 	// It is called for each group of records. Default: nothing does.
 	Stale func(domain string) *connector.Held
+	// Permit is operator.Environment.Permit.
+	Permit func(ctx context.Context, domain string, emitter revision.Identity, fenced bool) error
 	// Wall is the wall clock. Default: that of the machine.
 	Wall clock.Wall
 

@@ -86,6 +86,7 @@ type sink struct {
 	conflict       *revision.Conflict
 	held           atomic.Int64
 	unwatch        func()
+	permit         func(context.Context) error
 
 	mu         sync.Mutex // Publish and Close exclude each other
 	connection Connection
@@ -119,6 +120,7 @@ func newSink(config connector.SinkConfig, options Options, table string, maxBatc
 		emitter: config.Emitter, table: table, maxBatch: int(min(max(maxBatch, 1), 1<<30)), connection: connection, conflict: options.Conflict,
 		timeout: cmp.Or(options.Timeout, time.Duration(config.Delivery.AckTimeout), DefaultTimeout),
 		skips:   skips{notices: config.Notices, table: table},
+		permit:  config.Permit,
 	}
 	s.unwatch = config.Holding.Watch(s.held.Load)
 	return s
@@ -188,6 +190,11 @@ func (s *sink) write(ctx context.Context, messages []connector.Message, outcomes
 
 // send makes one write, and returns how many of the first rows it has taken.
 func (s *sink) send(ctx context.Context, messages []connector.Message) (taken int, err error) {
+	if s.permit != nil {
+		if err := s.permit(ctx); err != nil {
+			return 0, err
+		}
+	}
 	var stored int
 	err = s.bounded(ctx, func(ctx context.Context) (err error) {
 		if s.collection != nil {

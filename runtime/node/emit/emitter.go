@@ -304,6 +304,10 @@ func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []operat
 			e.ready()
 			return failed
 		}
+		if e.deposed(sending, transient) {
+			e.host.GiveUp(b.Split(open)[0], ack.ErrStopped)
+			return failed
+		}
 		if len(e.times) > 0 {
 			backoff = e.plan.Delivery.Retry.Backoff // the delay grows only while nothing gets through
 		}

@@ -46,7 +46,7 @@ func (e *emitter) makeSink(ctx context.Context, env *operator.Environment, plan 
 	}
 	config := connector.SinkConfig{
 		Domain: env.Revision.Domain, Emitter: e.host.Identity().Name, Sink: plan.Sink, Delivery: plan.Delivery,
-		Holding: env.Holding(e.host.Identity()), Notices: e.notices, Client: client, Catalog: catalog, Host: env.HostIdentity,
+		Holding: env.Holding(e.host.Identity()), Notices: e.notices, Client: client, Catalog: catalog, Host: env.HostIdentity, Permit: e.permit,
 	}
 	use := driver.UseSink(plan.Sink)
 	if use.Rows {

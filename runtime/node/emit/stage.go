@@ -82,7 +82,7 @@ func (e *emitter) putOnStage(ctx context.Context, b *batch.Batch) {
 	}
 }
 
-// commit stores the staged rows, however long it takes. Only Divert and the end of the task cut it short.
+// commit stores the staged rows, however long it takes. Only Divert, a failover and the end of the task cut it short.
 func (e *emitter) commit(ctx context.Context) {
 	if len(e.stage.batches) == 0 {
 		return
@@ -98,7 +98,7 @@ func (e *emitter) commit(ctx context.Context) {
 	switch e.publishing = 0; {
 	case stored:
 		e.committed(ctx, e.stage.take(), parts)
-	case ctx.Err() != nil:
+	case ctx.Err() != nil || e.deposed(sending, nil):
 		e.host.GiveUpAll(e.stage.take(), ack.ErrStopped)
 	default:
 		e.unstage(true)
@@ -136,7 +136,7 @@ func (e *emitter) stagedParts() (parts []connector.Part) {
 	return parts
 }
 
-// store publishes a commit until it succeeds; false when the context ends first.
+// store publishes a commit until it succeeds; false when the context ends or the emitter is deposed first.
 func (e *emitter) store(ctx context.Context, parts []connector.Part) bool {
 	messages, outcomes := make([]connector.Message, len(parts)), make([]error, len(parts))
 	for i := range parts {
@@ -147,7 +147,7 @@ func (e *emitter) store(ctx context.Context, parts []connector.Part) bool {
 		if outcomes[0] == nil {
 			return true
 		}
-		if ctx.Err() != nil || !e.await(ctx, outcomes[0], int64(backoff.Next()), e.stage.rows) {
+		if e.deposed(ctx, outcomes[0]) || ctx.Err() != nil || !e.await(ctx, outcomes[0], int64(backoff.Next()), e.stage.rows) {
 			break
 		}
 	}

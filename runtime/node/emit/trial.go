@@ -62,6 +62,10 @@ func (e *emitter) endTrial(ctx context.Context, wait time.Duration) {
 func (e *emitter) transmit(ctx context.Context, messages []connector.Message, outcomes []error) {
 	working := e.host.Watch().Begin(message.OccupationSink)
 	e.endTrial(ctx, trialWait)
-	e.sink.Publish(ctx, messages, outcomes)
+	if err := e.permit(ctx); err != nil {
+		connector.Fill(outcomes, err)
+	} else {
+		e.sink.Publish(ctx, messages, outcomes)
+	}
 	e.host.Watch().Resume(working)
 }

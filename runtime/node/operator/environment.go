@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"context"
 	"slices"
 
 	"nervix/generated/metric"
@@ -68,6 +69,9 @@ type Environment struct {
 	Rewind func(domain, ingestor string) connector.Rewind
 	// Stale returns what keeps records out of the ingestors, beside their own holds. The function and its result may be nil.
 	Stale func(domain string) *connector.Held
+	// Permit returns nil if an emitter may write, and ack.ErrStopped if another node has taken the emitter over. It waits while
+	// that is in doubt. fenced tells that the sink has met another writer. The function is nil outside a cluster.
+	Permit func(ctx context.Context, domain string, emitter revision.Identity, fenced bool) error
 }
 
 func (e *Environment) flow(node revision.Identity, relay string, sent bool) *summary.Flow {
