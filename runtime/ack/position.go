@@ -16,6 +16,17 @@ type Log struct {
 	// Opened is when the reader was given the log, in Unix nanoseconds. A former reader may still deliver rows with an
 	// old Committed, so a lower one is a rewind only if it comes with a later Opened. 0 is a reader that does not tell.
 	Opened atomic.Int64
+	// Takeover is nil unless the reader shares the log with other servers, as in a consumer group. It stays on the reader's node.
+	Takeover atomic.Pointer[Takeover]
+}
+
+// Takeover tells how a reader has got a log that another server may have read before. It never changes.
+type Takeover struct {
+	At time.Time
+	// Committed is the offset from which the reader continues.
+	Committed int64
+	// Since is the earliest Opened of the readers that it continues. Before that, somebody may have set the log back.
+	Since int64
 }
 
 // NeverRewound is the Opened of a log whose Committed never goes back.

@@ -286,9 +286,12 @@ type SinkConfig struct {
 	// Permit fails if the emitter must not write any more; it may be nil. The emitter asks before each Publish. A sink that
 	// overwrites stored rows also asks before each write, because the node may have stood still since the last write.
 	Permit func(ctx context.Context) error
-	// Written and Ownership are for a sink with EXACTLY ONCE. Ownership is nil outside a server.
+	// Written, Ownership and OfPeer are for a sink with EXACTLY ONCE. Ownership is nil outside a server.
 	Written   Positions
 	Ownership Ownership
+	// OfPeer reads the positions that the same emitter has saved on another server; nil for unreadable bytes. The result removes
+	// the indexes of those rows from fresh that the peer had written when their log was taken over.
+	OfPeer func(saved []byte) func(positions []ack.Position, fresh []int32) []int32
 }
 
 // Positions remembers which rows a sink has written. The sink stores them together with the records.

@@ -3,9 +3,9 @@ package kafka
 import (
 	"context"
 	"errors"
+	"path"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kadm"
@@ -21,6 +21,10 @@ const (
 	entryBytes = 64 << 10
 	// firstSpan is how many offsets at the end of the topic are searched first for the latest whole form.
 	firstSpan = 1 << 10
+	// peerSpan is how many are searched at least for peers. It has to cover what is written while a group notices a crash.
+	peerSpan = 1 << 16
+	// nameHeader is the header that holds journal.name.
+	nameHeader = "emitter"
 )
 
 // journal is the stored form of the positions of one emitter, in a topic that others may share.
@@ -30,7 +34,9 @@ const (
 type journal struct {
 	topic string
 	// prefix names the emitter and its target, so that another target gets every row.
-	prefix  string
+	prefix string
+	// name is the same for the peers of the emitter: those on other servers with its domain, name and target.
+	name    []byte
 	options []kgo.Opt // of a reader
 	// entries counts those since the last whole form began. room is the bytes of changes that may still follow it.
 	entries, room int
@@ -46,7 +52,10 @@ func (j *journal) next(written connector.Positions, batch int64) (entries []*out
 		j.room -= len(saved)
 	}
 	for part := range slices.Chunk(saved, int(max(min(entryBytes, batch/2), 1))) {
-		entries = append(entries, &outgoing{Record: kgo.Record{Topic: j.topic, Key: strconv.AppendInt([]byte(j.prefix), int64(j.entries), 10), Value: part}})
+		entries = append(entries, &outgoing{Record: kgo.Record{
+			Topic: j.topic, Key: strconv.AppendInt([]byte(j.prefix), int64(j.entries), 10), Value: part,
+			Headers: []kgo.RecordHeader{{Key: nameHeader, Value: j.name}},
+		}})
 		j.entries++
 	}
 	return entries
@@ -55,21 +64,49 @@ func (j *journal) next(written connector.Positions, batch int64) (entries []*out
 // load reads the positions that are committed. It gives up when nothing has come for the timeout.
 func (j *journal) load(ctx context.Context, timeout time.Duration, into connector.Positions) error {
 	j.room = 0
-	start, end, err := j.bounds(ctx, timeout)
+	found, err := j.search(ctx, timeout, firstSpan, func(found readings) bool { return found[j.prefix].begun })
 	if err != nil {
 		return err
 	}
-	var found reading
-	for span, from := int64(firstSpan), end; from > start && !found.begun; span *= 16 {
-		from, found = max(start, end-span), reading{}
-		if err := j.read(ctx, timeout, from, end, &found); err != nil {
-			return err
-		}
-	}
-	if found.gap || !into.Load(found.saved) {
+	if found[j.prefix].gap || !into.Load(found[j.prefix].saved) {
 		return connector.InvalidTopic(connector.KafkaTopic, j.topic, "has incomplete or unreadable positions of this emitter; name a new topic with cleanup.policy=compact")
 	}
 	return nil
+}
+
+// peers returns the committed positions of each peer.
+func (j *journal) peers(ctx context.Context, timeout time.Duration) (saved [][]byte, err error) {
+	found, err := j.search(ctx, timeout, peerSpan, func(found readings) bool {
+		for _, each := range found {
+			if !each.begun {
+				return false
+			}
+		}
+		return len(found) > 0
+	})
+	for prefix, each := range found {
+		if prefix != j.prefix && !each.gap {
+			saved = append(saved, each.saved)
+		}
+	}
+	return saved, err
+}
+
+// search reads ever longer spans at the end of the topic, until it has found enough or has read everything.
+func (j *journal) search(ctx context.Context, timeout time.Duration, span int64, enough func(readings) bool) (readings, error) {
+	start, end, err := j.bounds(ctx, timeout)
+	if err != nil {
+		return nil, err
+	}
+	found := readings{}
+	for from := end; from > start && !enough(found); span *= 16 {
+		from = max(start, end-span)
+		clear(found)
+		if err := j.read(ctx, timeout, from, end, found); err != nil {
+			return nil, err
+		}
+	}
+	return found, nil
 }
 
 // bounds returns the first offset of the journal's partition, and that behind its last record, committed or not.
@@ -99,6 +136,9 @@ func (j *journal) bounds(ctx context.Context, timeout time.Duration) (start, end
 	return offsets[0], offsets[1], nil
 }
 
+// readings holds those of an emitter and its peers by their prefixes.
+type readings map[string]reading
+
 // reading collects the entries from the last entry 0 on.
 type reading struct {
 	saved      []byte
@@ -116,7 +156,7 @@ func (r *reading) add(number int, value []byte) {
 
 // read goes from one offset to another. A broker holds records back while an earlier transaction is open, so this waits
 // for those of other emitters. The marker that ends a transaction shows that its offsets are passed.
-func (j *journal) read(ctx context.Context, timeout time.Duration, from, end int64, into *reading) error {
+func (j *journal) read(ctx context.Context, timeout time.Duration, from, end int64, into readings) error {
 	client, err := kgo.NewClient(slices.Concat(j.options, opts(
 		kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.KeepControlRecords(), kgo.FetchMaxWait(probeAge), kgo.RetryBackoffFn(retryDelay),
 		kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{j.topic: {0: kgo.NewOffset().At(from)}}),
@@ -136,13 +176,20 @@ func (j *journal) read(ctx context.Context, timeout time.Duration, from, end int
 		}
 		for record := range fetches.RecordsAll() {
 			from = record.Offset + 1
-			suffix, own := strings.CutPrefix(string(record.Key), j.prefix)
-			if number, err := strconv.Atoi(suffix); own && err == nil {
-				into.add(number, record.Value)
+			prefix, suffix := path.Split(string(record.Key))
+			number, err := strconv.Atoi(suffix)
+			if err == nil && (prefix == j.prefix || slices.ContainsFunc(record.Headers, j.isName)) {
+				found := into[prefix]
+				found.add(number, record.Value)
+				into[prefix] = found
 			}
 		}
 	}
 	return nil
+}
+
+func (j *journal) isName(header kgo.RecordHeader) bool {
+	return header.Key == nameHeader && slices.Equal(header.Value, j.name)
 }
 
 // unusable returns a failure of the topic. It does not wrap the cause, which would be taken for that of a record or its topic.

@@ -38,6 +38,9 @@ type transactions struct {
 	// joined is the client that has fenced all others, and for which written is loaded.
 	joined *kgo.Client
 	fenced bool
+	// peers leave out what other servers had written when the journal was last searched for them.
+	peers    []func(positions []ack.Position, fresh []int32) []int32
+	searched time.Time
 	// These are reused for every round.
 	positions []ack.Position
 	fresh     []int32
@@ -55,7 +58,10 @@ func (p *producer) transact(topic string, further []kgo.Opt) error {
 	}
 	digest := sha256.Sum256([]byte(owner))
 	id := fmt.Sprintf("nervix-%x", digest[:12])
-	p.once = &transactions{producer: p, written: p.config.Written, journal: journal{topic: topic, prefix: id + "/" + p.topic + "/", options: append(reading, further...)}}
+	name := sha256.Sum256(fmt.Appendf(nil, "%q %q %q", p.config.Domain, p.config.Emitter, p.topic))
+	p.once = &transactions{producer: p, written: p.config.Written, journal: journal{
+		topic: topic, prefix: id + "/" + p.topic + "/", name: fmt.Appendf(nil, "%x", name[:12]), options: append(reading, further...),
+	}}
 	chosen := partitioners[strings.ToLower(valuesOf(connector.SettingsOf(p.config.Client))["partitioner"])]
 	// Nothing is confirmed before the commit, so there is no window. The positions need room beside a full round.
 	p.window, p.size = math.MaxInt32, math.MaxInt32
@@ -108,7 +114,18 @@ func (t *transactions) send(ctx context.Context, round []*outgoing) {
 		record.outcome = nil
 		t.positions = append(t.positions, *record.position)
 	}
+	if err := t.findPeers(ctx); err != nil {
+		fill(round, err)
+		return
+	}
 	t.fresh = t.written.AddAll(t.positions, t.fresh[:0])
+	unwritten := len(t.fresh)
+	for _, without := range t.peers {
+		t.fresh = without(t.positions, t.fresh)
+	}
+	if len(t.fresh) < unwritten {
+		remark(t.producer.config.Notices, "taken over", "rows were left out, because an emitter of this name on another server or in an earlier domain has written them")
+	}
 	if len(t.fresh) == 0 {
 		return
 	}
@@ -127,6 +144,36 @@ func (t *transactions) send(ctx context.Context, round []*outgoing) {
 			record.outcome = err
 		}
 	}
+}
+
+// findPeers searches the journal if the log of a row was taken over since the last search. The former reader may have been
+// another server, which has written rows and then failed to commit their offsets.
+func (t *transactions) findPeers(ctx context.Context) error {
+	var log *ack.Log
+	due := slices.ContainsFunc(t.positions, func(at ack.Position) bool {
+		if at.Log == log || at.Log == nil {
+			return false
+		}
+		log = at.Log
+		taken := log.Takeover.Load()
+		return taken != nil && taken.At.After(t.searched)
+	})
+	if !due {
+		return nil
+	}
+	began := time.Now()
+	found, err := t.journal.peers(ctx, t.producer.timeout)
+	if err != nil {
+		return err
+	}
+	t.peers, t.searched = nil, began
+	for _, saved := range found {
+		without := t.producer.config.OfPeer(saved)
+		if without != nil {
+			t.peers = append(t.peers, without)
+		}
+	}
+	return nil
 }
 
 // commit makes one transaction. It returns errAborted if the outcomes of the records tell what has failed.

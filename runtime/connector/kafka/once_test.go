@@ -41,7 +41,7 @@ func newExact(t *testing.T) *exact {
 func (x *exact) open(emitter string, o connector.Ownership, settings ...string) connector.Sink {
 	sink, err := System().OpenSink(x.t.Context(), connector.SinkConfig{
 		Domain: "d", Emitter: emitter, Client: client(address(x.cluster), settings...), Sink: &revision.KafkaSink{Topic: x.target, Positions: "positions"},
-		Delivery: acknowledged(revision.AckModeParallel, 10), Written: &position.Set{}, Ownership: o,
+		Delivery: acknowledged(revision.AckModeParallel, 10), Written: &position.Set{}, Ownership: o, OfPeer: position.OfPeer,
 	})
 	require.NoError(x.t, err)
 	x.t.Cleanup(func() { require.NoError(x.t, sink.Close(context.Background())) })

@@ -52,6 +52,8 @@ type partition struct {
 	topic [16]byte
 	log   *ack.Log // nil before the first record
 	trail trail
+	// assigned is when a group last gave the partition to a member here; zero without a group.
+	assigned time.Time
 	// next is the offset that the owner fetches next, and settled that of the first record that is not done.
 	next, settled int64
 	// continues tells that a record at next is due. Without it the reader begins wherever the log does.

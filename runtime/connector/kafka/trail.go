@@ -34,6 +34,9 @@ func (at *partition) open(committed int64) {
 	if at.trail.since == 0 && at.topic == [16]byte{} {
 		at.trail = newTrail()
 	}
+	if !at.assigned.IsZero() {
+		at.log.Takeover.Store(&ack.Takeover{At: at.assigned, Committed: committed, Since: at.trail.since})
+	}
 	if committed < at.trail.repeats {
 		at.log.Set(committed, ack.Repeating)
 	} else {
@@ -67,6 +70,7 @@ func (g *groupMember) findTrails(ctx context.Context, p *partitions, id kadm.Top
 		}
 		p.mu.Lock()
 		p.at(number).trail = found
+		p.at(number).assigned = time.Now()
 		p.mu.Unlock()
 	}
 }

@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"context"
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -83,4 +84,42 @@ func TestRecordsCountAgainIfTheOffsetWasSetBackButNotIfItWasForgotten(t *testing
 			require.Equal(t, []int64{3, 4, 5, 6}, countTo("6"))
 		})
 	}
+}
+
+// server owns its emitter for good.
+type server string
+
+func (s server) ID() string                   { return string(s) }
+func (server) Confirmed(context.Context) bool { return true }
+
+func TestServersOfOneGroupWriteEachRowOnce(t *testing.T) {
+	t.Parallel()
+	r := newReader(t, new("g"), "earliest")
+	produce(t, r.foreign, 0, numbers(2, 8)...)
+	r.setBack(2)
+	x := newExact(t)
+	copyTo := func(last string, sink connector.Sink) {
+		r.readTo(last, func(at ack.Position) {
+			x.write(sink, []connector.Message{{Payload: strconv.AppendInt(nil, at.Offset, 10), Position: &at}})
+		})
+	}
+	first, second := x.open("e", server("first")), x.open("e", server("second"))
+	copyTo("3", first)
+	copyTo("5", second)
+	copyTo("6", first)
+	x.holds(numbers(2, 7))
+
+	copyTo("7", x.open("another", server("another")))
+	x.holds(numbers(2, 7), numbers(6, 8))
+
+	r.setBack(5)
+	copyTo("7", x.open("e", server("third")))
+	x.holds(numbers(2, 7), numbers(6, 8), numbers(5, 8))
+
+	// No group shares this log, so its rows only seem to be the same.
+	x.write(first, x.rows(0, 2))
+	third := x.open("e", server("third"))
+	copyTo("7", third)
+	x.write(third, x.rows(0, 2))
+	x.holds(numbers(2, 7), numbers(6, 8), numbers(5, 8), numbers(0, 2), numbers(0, 2))
 }

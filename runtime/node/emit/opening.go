@@ -58,6 +58,7 @@ func (e *emitter) makeSink(ctx context.Context, env *operator.Environment, plan 
 	}
 	if kafka.Positions != "" {
 		config.Written = &position.Set{}
+		config.OfPeer = position.OfPeer
 		if env.Ownership != nil {
 			config.Ownership = env.Ownership(config.Domain, e.host.Identity())
 		}

@@ -2,6 +2,7 @@ package position
 
 import (
 	"encoding/binary"
+	"slices"
 	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -116,10 +117,7 @@ func (p *Set) locate(at ack.Position) (*track, uint64) {
 	if at.Offset < t.floor {
 		return nil, 0
 	}
-	id, bit := wordID{index: at.Offset >> 6}, uint64(at.Offset)&63
-	if t.items {
-		id, bit = wordID{at.Offset, at.Item >> 6}, at.Item&63
-	}
+	id, bit := wordOf(at)
 	if t.word == nil || t.id != id {
 		t.word, t.id = t.words[id], id
 		if t.word == nil {
@@ -127,7 +125,14 @@ func (p *Set) locate(at ack.Position) (*track, uint64) {
 			t.words[id] = t.word
 		}
 	}
-	return t, 1 << bit
+	return t, bit
+}
+
+func wordOf(at ack.Position) (id wordID, bit uint64) {
+	if at.Item != 0 {
+		return wordID{at.Offset, at.Item >> 6}, 1 << (at.Item & 63)
+	}
+	return wordID{index: at.Offset >> 6}, 1 << (at.Offset & 63)
 }
 
 // prune forgets what the source has committed. A source that was rewound means its records to count again.
@@ -143,6 +148,12 @@ func (t *track) prune() {
 	if committed == t.floor || committed < t.floor && !rewound {
 		return
 	}
+	t.forget(committed)
+	t.floor, t.word, t.changed, t.shrunk = committed, nil, true, true
+}
+
+// forget removes the positions before a committed offset, or all if that offset lies below the floor.
+func (t *track) forget(committed int64) {
 	first := committed >> 6
 	if t.items {
 		first = committed
@@ -155,7 +166,6 @@ func (t *track) prune() {
 			delete(t.words, id)
 		}
 	}
-	t.floor, t.word, t.changed, t.shrunk = committed, nil, true, true
 }
 
 // A track is saved as a row without bits, which empties it, and a row for each of its words. One that has only grown
@@ -316,4 +326,48 @@ func (p *Set) Load(saved []byte) bool {
 		p.restoreRow(table.name, cells)
 	}
 	return true
+}
+
+// OfPeer implements connector.SinkConfig.OfPeer.
+func OfPeer(saved []byte) func(positions []ack.Position, fresh []int32) []int32 {
+	peer := &Set{}
+	if !peer.Load(saved) {
+		return nil
+	}
+	return func(positions []ack.Position, fresh []int32) []int32 {
+		var run ack.Position
+		var t *track
+		return slices.DeleteFunc(fresh, func(index int32) bool {
+			at := positions[index]
+			if at.Log != run.Log || at.Path != run.Path || (at.Item != 0) != (run.Item != 0) {
+				run = at
+				t = peer.takenOver(at)
+			}
+			if t == nil {
+				return false
+			}
+			id, bit := wordOf(at)
+			word := t.words[id]
+			return word != nil && *word&bit != 0
+		})
+	}
+}
+
+// takenOver returns the track of a peer that the reader of a position continues; nil for none. Without a takeover, two servers
+// may mean different records by the same log, such as the results of their windows.
+func (p *Set) takenOver(at ack.Position) *track {
+	if at.Log == nil {
+		return nil
+	}
+	taken := at.Log.Takeover.Load()
+	t := p.tracks[trackID{at.Log.ID, at.Path, at.Item != 0}]
+	if taken == nil || t == nil || t.opened < taken.Since || t.floor > taken.Committed {
+		return nil
+	}
+	// Once the reader has committed all that the peer wrote, no row needs a search.
+	t.forget(at.Log.Committed.Load())
+	if len(t.words) == 0 {
+		return nil
+	}
+	return t
 }
