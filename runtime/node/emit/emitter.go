@@ -159,7 +159,7 @@ func (e *emitter) publishDue(ctx context.Context) {
 
 func (e *emitter) publishParts(ctx context.Context, parts []*batch.Batch) {
 	defer clear(parts)
-	merged, err := batch.Merge(parts, operator.MergedRows)
+	merged, err := batch.Merge(parts, e.mergedRows(parts))
 	if err != nil {
 		e.host.Internal(err, 0)
 		return
@@ -167,6 +167,29 @@ func (e *emitter) publishParts(ctx context.Context, parts []*batch.Batch) {
 	for _, pending := range merged {
 		e.publish(ctx, pending)
 	}
+}
+
+// These bound the copy that joins a flush into one transaction.
+const (
+	transactionRows  = 1 << 17
+	transactionBytes = 64 << 20
+)
+
+// mergedRows returns the size up to which the parts of a flush are joined. With EXACTLY ONCE each further batch costs a transaction.
+func (e *emitter) mergedRows(parts []*batch.Batch) int {
+	if !operator.WritesOnce(e.plan.Sink) {
+		return operator.MergedRows
+	}
+	var total, widest int64
+	for _, part := range parts {
+		size := columnar.Bytes(part.Columns)
+		total += size
+		widest = max(widest, size/int64(max(part.Rows, 1))+1)
+	}
+	if total <= transactionBytes {
+		return transactionRows
+	}
+	return int(min(max(transactionBytes/widest, operator.MergedRows), transactionRows))
 }
 
 // publish encodes a batch and brings every record to an end. What a program makes leaves in parts.

@@ -75,3 +75,10 @@ func TestADeposedEmitterGivesItsRowsUpAtOnce(t *testing.T) {
 		})
 	}
 }
+
+func TestAFlushIsOneTransaction(t *testing.T) {
+	env, _ := nodetest.Environment(t)
+	sink := &countingSink{}
+	flushOnce(t, env, sink, 30, false)
+	require.Equal(t, []int{30 * nodetest.Rows}, sink.sizes)
+}
