@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -289,4 +290,27 @@ func TestTheTopicOfThePositionsIsNeverMade(t *testing.T) {
 	require.NoError(t, err)
 	x.write(sink, x.rows(0, 1))
 	x.holds(numbers(0, 1))
+}
+
+func TestOnlyTheFirstOversizedRecordIsSearchedFor(t *testing.T) {
+	t.Parallel()
+	x := &exact{t, broker(t, kfake.SeedTopics(1, "positions")), &ack.Log{ID: 7}, "t"}
+	_, err := kadm.NewClient(admin(t, address(x.cluster))).CreateTopic(t.Context(), 1, 1, map[string]*string{"max.message.bytes": new("20000")}, "t")
+	require.NoError(t, err)
+	rows := x.rows(0, 120)
+	for i := 20; i < len(rows); i += 40 {
+		rows[i].Payload = make([]byte, 30000)
+	}
+	sink := x.open("e", nil)
+	require.ErrorIs(t, send(sink, rows[:40])[20], failure.CodeMessageTooLarge)
+	var aborts atomic.Int32
+	x.cluster.ControlKey(kmsg.InitProducerID.Int16(), func(kmsg.Request) (kmsg.Response, error, bool) {
+		aborts.Add(1)
+		return nil, nil, false
+	})
+	outcomes := send(sink, rows[40:])
+	require.ErrorIs(t, outcomes[20], failure.CodeMessageTooLarge)
+	require.ErrorIs(t, outcomes[60], failure.CodeMessageTooLarge)
+	require.EqualValues(t, 2, aborts.Load())
+	x.holds(numbers(0, 20), numbers(21, 60), numbers(61, 100), numbers(101, 120))
 }

@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -36,9 +37,11 @@ type producer struct {
 	timeout time.Duration
 	window  int // the most records of a round
 	size    int // records of the next round; below window after a broker refused a batch
-	limits  limits
-	watch   watch
-	strays  *connector.Strays
+	// oversized is the least footprint of the records that were too large; 0 again once a record of that size is taken.
+	oversized int64
+	limits    limits
+	watch     watch
+	strays    *connector.Strays
 	// restricted tells that a topic was forbidden. Only a broker that has rights is believed about them.
 	restricted bool
 	// once makes a transaction of each round; nil without EXACTLY ONCE.
@@ -168,13 +171,13 @@ func fill(records []*outgoing, outcome error) {
 	}
 }
 
-// next returns how many records make the next round. One that the client library may refuse goes alone.
+// next returns how many records make the next round. A record that is likely to be refused for its size goes alone.
 func (p *producer) next(records []*outgoing) int {
 	var news []string
 	count, total := min(len(records), p.size, int(p.limits.records)), int64(0)
 	for i, record := range records[:count] {
 		size := footprint(&record.Record)
-		if total += size; size > p.limits.batch || total > p.limits.bytes {
+		if total += size; size > p.limits.batch || p.oversized > 0 && size >= p.oversized || total > p.limits.bytes {
 			return max(i, 1)
 		}
 		if i > 0 && record.Topic == records[i-1].Topic && news == nil || p.informed[record.Topic] {
@@ -285,7 +288,14 @@ func (p *producer) judge(round []*outgoing) (again []*outgoing, broken error) {
 			broken = record.outcome
 		}
 	}
+	if len(round) == 1 && round[0].outcome == nil && footprint(&round[0].Record) >= p.oversized {
+		p.oversized = 0 // the limit depends on the topic and on compression, and may be raised
+	}
 	if len(refused) == 1 {
+		if tooLarge(refused[0].outcome) {
+			size := footprint(&refused[0].Record)
+			p.oversized = min(size, cmp.Or(p.oversized, size))
+		}
 		refused[0].outcome = p.explain(refused[0].outcome)
 	}
 	switch {
