@@ -12,6 +12,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"nervix/generated/failure"
 	"nervix/runtime/ack"
@@ -99,8 +100,25 @@ func (t *transactions) join(ctx context.Context) error {
 	if err := t.journal.load(ctx, p.timeout, t.written); err != nil {
 		return err
 	}
+	t.checkRight(ctx)
 	t.joined = p.client
 	return nil
+}
+
+// checkRight warns of a login that may write the positions but not read them. Loading does not show that while the topic is empty.
+func (t *transactions) checkRight(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	request := kmsg.NewPtrMetadataRequest()
+	request.Topics = []kmsg.MetadataRequestTopic{{Topic: &t.journal.topic}}
+	request.IncludeTopicAuthorizedOperations = true
+	answer, err := request.RequestWith(ctx, t.producer.client)
+	const read, write = 1 << kmsg.ACLOperationRead, 1 << kmsg.ACLOperationWrite
+	warning := ""
+	if err == nil && len(answer.Topics) == 1 && answer.Topics[0].AuthorizedOperations&(read|write) == write {
+		warning = fmt.Sprintf("the login may not read topic '%s', so the emitter will stop at its next restart, rebalance or failure", t.journal.topic)
+	}
+	t.producer.config.Notices.Warn("positions", warning)
 }
 
 // send tries one round. Its records succeed only all together; those that were written before are left out.

@@ -21,6 +21,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/connectortest"
 	"nervix/runtime/node/position"
 )
 
@@ -313,4 +314,24 @@ func TestOnlyTheFirstOversizedRecordIsSearchedFor(t *testing.T) {
 	require.ErrorIs(t, outcomes[60], failure.CodeMessageTooLarge)
 	require.EqualValues(t, 2, aborts.Load())
 	x.holds(numbers(0, 20), numbers(21, 60), numbers(61, 100), numbers(101, 120))
+}
+
+func TestTheFirstStartWarnsOfALoginThatCannotReadThePositions(t *testing.T) {
+	allow := func(resource kmsg.ACLResourceType, operation kmsg.ACLOperation) kfake.ACL {
+		return kfake.ACL{Resource: resource, Name: "*", Pattern: kmsg.ACLResourcePatternTypeLiteral, Operation: operation, Allow: true}
+	}
+	for right, warnings := range map[kmsg.ACLOperation]int{kmsg.ACLOperationWrite: 1, kmsg.ACLOperationAll: 0} {
+		cluster := broker(t, kfake.SeedTopics(1, "t", "positions"), kfake.EnableSASL(), kfake.EnableACLs(),
+			kfake.User("PLAIN", "u", "p", allow(kmsg.ACLResourceTypeTopic, right), allow(kmsg.ACLResourceTypeTransactionalId, kmsg.ACLOperationAll)))
+		var heard connectortest.Heard
+		sink, err := System().OpenSink(t.Context(), connector.SinkConfig{
+			Client: client(address(cluster), "security.protocol", "sasl_plaintext", "sasl.mechanism", "PLAIN", "sasl.username", "u", "sasl.password", "p"),
+			Sink:   &revision.KafkaSink{Topic: "t", Positions: "positions"}, Delivery: acknowledged(revision.AckModeParallel, 10),
+			Written: &position.Set{}, Notices: heard.Notices(),
+		})
+		require.NoError(t, err)
+		require.NoError(t, sink.(connector.ConnectingSink).Connect(t.Context()))
+		require.NoError(t, sink.Close(t.Context()))
+		require.Len(t, heard.Warnings(), warnings)
+	}
 }
