@@ -271,3 +271,19 @@ func TestDamagedParquetCostsAServerNoPanicAndLittleMemory(t *testing.T) {
 		}
 	}
 }
+
+func TestStringsInAListAreDocumentsOnlyForAListOfDocuments(t *testing.T) {
+	saved := parquetOf(t, `{"tags":["1","true"]},{"tags":["red"]},{"tags":["007",null]}`, arrow.Field{Name: "tags", Type: arrow.ListOf(arrow.BinaryTypes.String)})
+	for _, objects := range []bool{false, true} {
+		read := func(as datatype.Type) []string {
+			schema := &revision.Schema{Fields: []revision.Field{{Name: "tags", Type: as, Document: true}}}
+			records, err := serve(t, parquetCodec, schema, strings.NewReader(saved), len(saved), objects)
+			require.NoError(t, err)
+			return records
+		}
+		require.Equal(t, []string{`1: ["1","true"]`, `2: ["red"]`, `3: ["007",null]`}, read(text))
+		documents := read(datatype.Type{Kind: datatype.KindVec, Element: &text})
+		require.Equal(t, `1: ["1","true"]`, documents[0])
+		require.Regexp(t, "^line 2", documents[1], "the row fails, and does not get an empty list")
+	}
+}

@@ -88,8 +88,8 @@ func (p *parquetRows) cut() (group Group, err error) {
 	}
 	rows, parts := min(p.rows, p.most), make([]Part, len(p.format.fields))
 	for i, field := range p.fields {
-		how := Spelling{NaN: true, Documents: p.format.schema.Fields[field].Document}
 		values := p.values[i]
+		how := Spelling{NaN: true, Documents: holdsDocuments(values.DataType(), &p.format.fields[field])}
 		if !how.Documents && IsDocument(values.DataType()) { // a field of text takes its spelling
 			values = values.(array.ExtensionArray).Storage()
 		}
@@ -119,6 +119,19 @@ func (p *parquetRows) cut() (group Group, err error) {
 	}
 	p.rows -= taken
 	return group, nil
+}
+
+// holdsDocuments reports whether the strings of a column are the documents of a field. In a list that becomes a document
+// itself, they are only strings.
+func holdsDocuments(column arrow.DataType, field *codec.Field) bool {
+	list, isList := column.(arrow.ListLikeType)
+	if field.Items == nil {
+		return field.Document && !isList
+	}
+	if isList {
+		column = list.Elem()
+	}
+	return holdsDocuments(column, field.Items)
 }
 
 // convert returns the columns of the rows before the first one that does not fit.

@@ -190,16 +190,22 @@ func documentAppender(texts arrow.Array) appender {
 	}
 }
 
+// listAppender leaves no value for a list if an element leaves none, since the rest could pass for an empty list.
 func listAppender(column array.ListLike, how Spelling) appender {
 	item := nullable(column.ListValues(), how)
 	return func(to []byte, row int) []byte {
+		start := len(to)
 		to = append(to, '[')
 		from, end := column.ValueOffsets(row)
 		for at := from; at < end; at++ {
 			if at > from {
 				to = append(to, ',')
 			}
+			before := len(to)
 			to = item(to, int(at))
+			if len(to) == before {
+				return to[:start]
+			}
 		}
 		return append(to, ']')
 	}
