@@ -36,6 +36,7 @@ type questioned struct {
 	t *testing.T
 	// columns makes the columns of some keys.
 	columns func(keys []string) []arrow.Array
+	notices *connector.Notices
 }
 
 // readsValue is the codec of answers with the member "value".
@@ -47,10 +48,11 @@ func question(t *testing.T, open connector.AskerOpener, target revision.LookupTa
 	for pair := range slices.Chunk(settings, 2) {
 		config.Client.Settings = append(config.Client.Settings, revision.Setting{Key: pair[0], Value: pair[1]})
 	}
+	config.Notices = new(Heard).Notices()
 	asker, err := open(config)
 	require.NoError(t, err)
 	t.Cleanup(func() { asker.Close(context.Background()) })
-	return &questioned{asker, t, partsOf}
+	return &questioned{asker, t, partsOf, config.Notices}
 }
 
 // partsOf makes a column of each part of the keys, which | divides.
@@ -199,6 +201,30 @@ func TestPostgresAnswers(t *testing.T) {
 	require.Equal(t, []string{answerOf("v1")}, reader.ask("1"))
 	database.Must(t, "REVOKE SELECT (key, value) ON stock FROM writer")
 	reader.requireOutage("permission denied for table stock", "1", "2")
+
+	const hidden = "table 'stock' hides all its rows by row security"
+	database.Must(t, "GRANT SELECT ON stock TO writer")
+	require.Equal(t, []string{answerOf("v1")}, reader.ask("1"))
+	database.Must(t, `ALTER TABLE stock ENABLE ROW LEVEL SECURITY; CREATE POLICY others ON stock TO test USING (true);
+		CREATE POLICY deletes ON stock FOR DELETE USING (true); CREATE POLICY narrows ON stock AS RESTRICTIVE USING (true);
+		CREATE VIEW privileged AS TABLE stock; GRANT SELECT ON privileged TO writer; CREATE VIEW own AS TABLE stock; ALTER VIEW own OWNER TO writer`)
+	reader.requireOutage(hidden, "1", "2")
+	reader.requireOutage(hidden)
+	privileged, own := open("privileged", readsValue, "key"), open("own", readsValue, "key")
+	require.Equal(t, []string{answerOf("v1")}, privileged.ask("1"))
+	require.Empty(t, privileged.notices.List())
+	require.Equal(t, []string{"missing"}, own.ask("1"))
+	require.Contains(t, Standing(own.notices, "row security"), hidden)
+	database.Must(t, "CREATE POLICY first ON stock FOR SELECT TO writer USING (key = '1')")
+	for _, q := range []*questioned{reader, own} {
+		require.Equal(t, []string{answerOf("v1")}, q.ask("1"))
+		require.Empty(t, q.notices.List())
+		require.Equal(t, []string{"missing"}, q.ask("2"), "a policy may hide some rows on purpose")
+	}
+	database.Must(t, "DROP POLICY first ON stock; ALTER TABLE stock OWNER TO writer")
+	require.Equal(t, []string{"missing"}, reader.ask("absent"))
+	database.Must(t, "ALTER TABLE stock FORCE ROW LEVEL SECURITY")
+	reader.requireOutage(hidden, "1")
 }
 
 func TestRedisAnswers(t *testing.T) {

@@ -38,6 +38,8 @@ type asker struct {
 	shape         shape
 	formats       string
 	object        []byte
+	// wary makes the next query check row security too. That is needless while keys are found and no warning stands.
+	wary bool
 }
 
 // OpenAsker opens the system of a lookup WITH POSTGRES.
@@ -138,6 +140,9 @@ func (a *asker) prepare(ctx context.Context) (err error) {
 	if err := d.conn.ExecParams(ctx, query, make([][]byte, len(d.columns)), nil, nil, nil).Read().Err; err != nil {
 		return err
 	}
+	if err := a.checkSecurity(d.conn.ExecParams(ctx, hiddenQuery, a.tableParameter(), nil, nil, nil).Read()); err != nil {
+		return err
+	}
 	a.query = query
 	return nil
 }
@@ -222,7 +227,7 @@ func (a *asker) blame(ctx context.Context, e *pgconn.PgError, row int32, answers
 	return nil
 }
 
-// fetch makes one query. With an error the answers of its rows mean nothing.
+// fetch asks for all the rows at once. With an error their answers mean nothing.
 func (a *asker) fetch(ctx context.Context, keys []arrow.Array, rows []int32, answers *connector.Answers) error {
 	d := a.keys
 	if err := d.fill(keys, rows, chunkBytes); err != nil {
@@ -231,17 +236,28 @@ func (a *asker) fetch(ctx context.Context, keys []arrow.Array, rows []int32, ans
 	var batch pgconn.Batch
 	batch.ExecParams(a.formats, nil, nil, nil, nil)
 	batch.ExecParams(a.query, d.arrays, nil, binaryFormat, nil)
+	checked := a.wary
+	if checked { // in the same transaction, whose locks keep the policies as the query has met them
+		batch.ExecParams(hiddenQuery, a.tableParameter(), nil, nil, nil)
+	}
 	d.conn.Frontend().SetMaxBodyLen(lookupRowBytes)
 	results := d.conn.ExecBatch(ctx, &batch)
-	var changed error
+	var changed, hidden error
 	if results.NextResult() {
 		_, _ = results.ResultReader().Close() // results keeps the error
 		if results.NextResult() {
 			changed = a.take(results.ResultReader(), rows, answers)
 		}
 	}
-	if err := cmp.Or(results.Close(), changed); err != nil || answers.Full() {
+	a.wary = !slices.ContainsFunc(rows, func(row int32) bool { return answers.Outcome(row) != connector.Open })
+	if checked && results.NextResult() {
+		hidden = a.checkSecurity(results.ResultReader().Read())
+	}
+	if err := cmp.Or(results.Close(), changed, hidden); err != nil || answers.Full() {
 		return err
+	}
+	if a.wary && !checked {
+		return a.fetch(ctx, keys, rows, answers)
 	}
 	for _, row := range rows {
 		if answers.Outcome(row) == connector.Open {
