@@ -193,6 +193,16 @@ func TestPostgresAnswers(t *testing.T) {
 	open("stock", readsValue, "id").requireOutage(`column "id" does not exist`, "1")
 	open("numbers", readsValue, "id").requireOutage("table 'numbers' has no column for the required field 'value'", "1")
 
+	database.Must(t, "CREATE TABLE unfit (id int, value numeric, day date); INSERT INTO unfit VALUES (1, 2)")
+	unfit := open("unfit", []revision.WireField{
+		readsValue[0], {Name: "day", Type: revision.WireTypeString, RFC3339: true}, {Name: "note", Type: revision.WireTypeString, Optional: true},
+	}, "id")
+	require.Equal(t, []string{`{"value":2,"day":null}`}, unfit.ask("1"))
+	require.Regexp(t, "numbers in column 'value'.*dates in column 'day'.*no column 'note'", Standing(unfit.notices, "columns"))
+	database.Must(t, "ALTER TABLE unfit ALTER value TYPE text, ALTER day TYPE timestamptz, ADD note text")
+	unfit.ask("1")
+	require.Empty(t, unfit.notices.List())
+
 	// A reader needs no more than the columns that it reads, and no server that takes writes.
 	database.Must(t, "ALTER ROLE writer NOSUPERUSER; ALTER ROLE writer SET default_transaction_read_only = on")
 	reader := open("stock", readsValue, "key")

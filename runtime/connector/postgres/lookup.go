@@ -126,13 +126,13 @@ func (a *asker) prepare(ctx context.Context) (err error) {
 		_, wanted := a.config.Member([]byte(f.Name))
 		return !wanted
 	})
-	if err := a.checkFields(); err != nil {
-		return err
-	}
 	if err := d.describe(ctx); err != nil {
 		return err
 	}
 	if a.shape, err = newShape(ctx, d.conn, a.read); err != nil {
+		return err
+	}
+	if err := a.checkFields(); err != nil {
 		return err
 	}
 	query := a.join()
@@ -147,17 +147,30 @@ func (a *asker) prepare(ctx context.Context) (err error) {
 	return nil
 }
 
-// checkFields makes the rows wait where each of them would fail.
+// checkFields makes the rows wait while a required field has no column. It only warns of the other misfits, because an
+// answer that does not decode belongs to the error policy.
 func (a *asker) checkFields() error {
-	wire, plain := a.config.Codec.Wire.(*revision.FieldWire)
-	if !plain {
-		return nil
-	}
-	for _, field := range wire.Fields {
-		if !field.Optional && !field.Nested && !field.Rest && !slices.ContainsFunc(a.read, func(f pgconn.FieldDescription) bool { return f.Name == field.Name }) {
-			return fmt.Errorf("table '%s' has no column for the required field '%s'", a.keys.plan.Table, field.Name)
+	expected, subject := fieldsOf(a.config.Codec), "table '"+a.keys.plan.Table+"' has "
+	var misfits []string
+	for _, field := range expected.list {
+		at := slices.IndexFunc(a.shape, func(m member) bool { return m.name == field.Name })
+		switch {
+		case at < 0 && field.Optional:
+			misfits = append(misfits, subject+"no column '"+field.Name+"', so its field is always null")
+		case at < 0 && field.Nested:
+			misfits = append(misfits, subject+"no column '"+field.Name+"', so rows fail")
+		case at < 0:
+			return &failure.UnfitTable{Table: a.keys.plan.Table, Reason: "has no column for the required field '" + field.Name + "'"}
+		case !carries(a.shape[at].kind, field):
+			misfits = append(misfits, subject+a.shape[at].kind.String()+" in column '"+field.Name+"', which its field cannot take, so rows fail")
 		}
 	}
+	for _, m := range a.shape {
+		if expected.strict && !expected.names(m.name) {
+			misfits = append(misfits, subject+"the column '"+m.name+"', which the STRICT codec does not know, so rows fail")
+		}
+	}
+	a.config.Notices.Warn("columns", strings.Join(misfits, "; "))
 	return nil
 }
 
