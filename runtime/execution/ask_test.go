@@ -27,6 +27,7 @@ import (
 // Keys with answers of their own. Any other below bulky gets ten times itself.
 const (
 	absentKey, refusedKey, garbledKey = -1, -2, -3
+	emptyKey, nullKey                 = -4, -5
 	// bulky keys have answers of half the largest size.
 	bulky = 1000
 )
@@ -81,6 +82,10 @@ func (o *oracle) Ask(ctx context.Context, keys []arrow.Array, rows []int32, answ
 			answers.Fail(rows[i], &failure.KeyRefused{Reason: "it is bad"})
 		case key == garbledKey:
 			answers.Find(rows[i], []byte(`{"amount":"ten"}`))
+		case key == emptyKey:
+			answers.Find(rows[i], nil)
+		case key == nullKey:
+			answers.Find(rows[i], []byte("null\n"))
 		case key >= bulky:
 			answers.Find(rows[i], fmt.Appendf(nil, `{"amount":%d}%s`, 10*key, strings.Repeat(" ", connector.MaximumAnswer/2)))
 		default:
@@ -175,6 +180,15 @@ func TestLookupAsksOnceForEachKey(t *testing.T) {
 		require.Equal(t, &message.JoinReading{Missing: 1, Lookup: &message.LookupReading{Asked: 7}}, local.Join)
 		require.EqualValues(t, 3, local.MessageErrors)
 		require.Contains(t, strings.Join(b.events.texts(), "\n"), "the key cannot be looked up: it is bad")
+	})
+}
+
+func TestAnAnswerWithoutARecordIsMissing(t *testing.T) {
+	withOracle(t, func(t *testing.T, b *bench, _ *oracle) {
+		b.run(b.lookingUp(0))
+		b.requireOutcome(b.ask(emptyKey, 1, nullKey), nil)
+		b.requireStored(10, emptyKey, nullKey)
+		require.Zero(t, b.asked().MessageErrors)
 	})
 }
 

@@ -344,6 +344,8 @@ func TestHTTPAnswers(t *testing.T) {
 	for _, status := range []string{"401", "403", "429", "500", "503"} {
 		q.requireOutage("status "+status, "GET|/status/"+status)
 	}
+	require.Equal(t, []string{"missing"}, q.ask("GET|/status/410"))
+	require.Contains(t, open(revision.HTTPLookup{Parallel: 1}, "fail_on_status", "410").ask("GET|/status/410")[0], "410 Gone")
 	open(revision.HTTPLookup{Parallel: 1}, "retry_on_status", "404").requireOutage("404 Not Found", "GET|/status/404")
 	require.Equal(t, []string{"the server refused the request with status 500 Internal Server Error"},
 		open(revision.HTTPLookup{Parallel: 1}, "fail_on_status", "500").ask("GET|/status/500"))

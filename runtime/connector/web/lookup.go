@@ -120,6 +120,8 @@ func (a *asker) judge(row int32, answer *http.Response, body []byte, err error, 
 	case a.sink.repeats(answer), answer.StatusCode == http.StatusUnauthorized && a.sink.grant != nil:
 		delay, err := unwanted(answer)
 		return &connector.Postponed{Cause: err, For: delay}
+	case answer.StatusCode == http.StatusGone && !a.sink.fails(answer.StatusCode):
+		answers.Miss(row)
 	default:
 		answers.Fail(row, &failure.RequestRefused{Status: statusText(answer.StatusCode)})
 	}

@@ -116,7 +116,13 @@ func (l *Lookup) answer(ctx context.Context, keys []arrow.Array, rows int) (righ
 	return right, nil
 }
 
-// decode fails the answers that are not one record.
+// isNothing reports whether an answer is a usual way to say that a key is unknown. Some codecs still make a record of it.
+func isNothing(payload []byte) bool {
+	text := bytes.TrimSpace(payload)
+	return len(text) == 0 || string(text) == "null" || string(text) == "[]"
+}
+
+// decode counts an answer without a record as missing, and fails the other answers that are not one record.
 func (l *Lookup) decode() (right []arrow.Array, err error) {
 	r, swelling := &l.round, l.decoder.Swelling()
 	for _, row := range r.distinct {
@@ -127,10 +133,10 @@ func (l *Lookup) decode() (right []arrow.Array, err error) {
 		switch fault := l.decoder.Append(payload); {
 		case fault != nil && errors.Is(fault, failure.CodeExecutionStopped):
 			err = fault
+		case fault == nil && l.decoder.Rows() == before, fault != nil && isNothing(payload):
+			r.answers.Miss(row)
 		case fault != nil:
 			r.answers.Fail(row, (&failure.UnfitAnswer{Reason: "does not decode"}).WithCause(fault))
-		case l.decoder.Rows() == before:
-			r.answers.Fail(row, &failure.UnfitAnswer{Reason: "has no record"})
 		case l.decoder.Rows() > before+1:
 			r.answers.Fail(row, &failure.UnfitAnswer{Reason: "has several records"})
 		default:
