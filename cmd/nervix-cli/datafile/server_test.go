@@ -287,3 +287,58 @@ func TestStringsInAListAreDocumentsOnlyForAListOfDocuments(t *testing.T) {
 		require.Regexp(t, "^line 2", documents[1], "the row fails, and does not get an empty list")
 	}
 }
+
+func TestAServerDecodesRepeatedValuesInSmallBatches(t *testing.T) {
+	const rows = 1500
+	long := strings.Repeat("a", 70_000)
+	for _, c := range []struct {
+		from     arrow.DataType
+		to       datatype.Type
+		value    string
+		property parquet.WriterProperty
+	}{
+		{arrow.BinaryTypes.String, text, `"` + long + `"`, parquet.WithDictionaryFor("v", true)},
+		{arrow.BinaryTypes.String, text, `"` + long + `"`, parquet.WithDictionaryFor("v", false)},
+		{arrow.ListOf(arrow.BinaryTypes.String), datatype.Type{Kind: datatype.KindVec, Element: &text}, `["` + long + `"]`, parquet.WithDictionaryDefault(true)},
+	} {
+		shape := arrow.NewSchema([]arrow.Field{peopleFields[0], {Name: "v", Type: c.from, Nullable: true}}, nil)
+		batch, _, err := array.RecordFromJSON(memory.DefaultAllocator, shape, strings.NewReader(`[{"ID":0,"v":`+c.value+`},{"ID":1,"v":`+c.value+`},{"ID":2}]`))
+		require.NoError(t, err)
+		var saved bytes.Buffer
+		properties := parquet.NewWriterProperties(c.property, parquet.WithEncodingFor("v", parquet.Encodings.DeltaByteArray), parquet.WithStats(false))
+		writer, err := pqarrow.NewFileWriter(shape, &saved, properties, pqarrow.DefaultWriterProps())
+		require.NoError(t, err)
+		for range rows / 3 {
+			require.NoError(t, writer.WriteBuffered(batch))
+		}
+		require.NoError(t, writer.Close())
+
+		files, err := file.NewFormat(parquetCodec, &revision.Schema{Fields: []revision.Field{people.Fields[0], {Name: "v", Type: c.to, Nullable: true}}})
+		require.NoError(t, err)
+		reader, before := files.Open("a", int64(saved.Len()), bytes.NewReader(saved.Bytes())), liveBytes()
+		for row := 0; row < rows; {
+			group, err := reader.Next()
+			require.NoError(t, err)
+			if row == 0 {
+				require.Less(t, liveBytes(), before+48<<20, c.from)
+			}
+			for i := range group.Lines {
+				require.EqualValues(t, row%3, group.Record.Column(0).(*array.Int64).Value(i))
+				require.Equal(t, row%3 == 2, group.Record.Column(1).IsNull(i))
+				if row%30 == 0 {
+					require.True(t, group.Record.Column(1).ValueStr(i) == batch.Column(1).ValueStr(0))
+				}
+				row++
+			}
+		}
+		_, err = reader.Next()
+		require.Same(t, io.EOF, err)
+	}
+}
+
+func liveBytes() uint64 {
+	var stats runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&stats)
+	return stats.HeapAlloc
+}

@@ -81,7 +81,7 @@ func arrowTable(schema *arrow.Schema, read func() (arrow.RecordBatch, error)) *T
 			return Batch{}, cmp.Or(err, io.EOF)
 		}
 		batch.Retain() // a reader releases it with the next one
-		return Batch{batch.Columns(), int(batch.NumRows())}, nil
+		return Batch{columns: batch.Columns(), Rows: int(batch.NumRows())}, nil
 	}}
 }
 

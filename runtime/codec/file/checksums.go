@@ -25,8 +25,9 @@ func (s *Stream) checked(next func() (Batch, error), step int64, file io.ReaderA
 			}
 			ahead += rows.NumRows()
 		}
-		ahead -= step
-		return next()
+		batch, err := next()
+		ahead -= int64(batch.Rows)
+		return batch, err
 	}
 }
 

@@ -44,61 +44,105 @@ func (q quickSnappy) DecodeWithError(to, from []byte) ([]byte, error) {
 	return compress.Decode(q.Codec, to, from)
 }
 
-// columnReader reads one column of Parquet, by itself as long as the pages are usual.
+// cautiousRows are the most that a server asks the Arrow module for at once, if their values can have any size.
+const cautiousRows = 128
+
+// columnReader reads one column of Parquet, by itself as long as the pages are usual. It measures what it has decoded,
+// because the sizes in a file count a repeated value only once.
 type columnReader struct {
 	flat    *flatColumn
 	general *pqarrow.ColumnReader
 	// ahead counts the rows that flat has given and general has not.
 	ahead int64
+	// stride bounds the rows of the next call to general; 0 for no bound.
+	stride int64
+
+	// rest has the rows that are in no batch yet, of about width bytes each. last tells that the column ends with them.
+	rest  arrow.Array
+	width int
+	last  bool
 }
 
-// next returns the next rows, or io.EOF.
-func (c *columnReader) next(rows int64) (arrow.Array, error) {
+// fill reads the next rows unless some are left, or returns io.EOF.
+func (c *columnReader) fill(rows int64, room int) error {
+	if c.rest != nil {
+		return nil
+	}
+	column, size, err := c.next(rows, room)
+	if err != nil || column.Len() == 0 {
+		return cmp.Or(err, io.EOF)
+	}
+	c.rest, c.width = column, sizeOf(column.Data())/column.Len()
+	c.last = int64(column.Len()) < rows && size < room
+	return nil
+}
+
+// next stops short of the rows only at the end of the column, or when their size has reached the room.
+func (c *columnReader) next(rows int64, room int) (column arrow.Array, size int, err error) {
 	if c.flat != nil {
-		switch column := c.flat.next(int(rows)); {
-		case column == nil:
-			c.flat = nil
-		case column.Len() == 0:
-			return nil, io.EOF
-		default:
+		column = c.flat.next(int(rows), room)
+		if column != nil {
 			c.ahead += int64(column.Len())
-			return column, nil
+			return column, c.flat.expected, nil
 		}
+		c.flat = nil
 	}
-	for {
-		chunks, err := c.general.NextBatch(cmp.Or(min(c.ahead, rows), rows))
-		if err != nil || chunks.Len() == 0 {
-			return nil, cmp.Or(err, io.EOF)
+	var parts []arrow.Array
+	for rows > 0 && size < room {
+		asked := min(rows, cmp.Or(c.ahead, rows), cmp.Or(c.stride, rows))
+		chunks, err := c.general.NextBatch(asked)
+		if err != nil {
+			return nil, 0, err
 		}
-		if c.ahead == 0 {
-			return columnar.Concat(chunks.Chunks())
+		count, decoded := int64(chunks.Len()), 1
+		if count == 0 {
+			break
 		}
-		c.ahead -= int64(chunks.Len())
+		for _, chunk := range chunks.Chunks() {
+			decoded += sizeOf(chunk.Data())
+		}
+		c.stride = min(8*c.stride, cautiousRows, 1+count*int64(room)/int64(decoded))
+		if c.ahead > 0 {
+			c.ahead -= count
+			continue
+		}
+		parts = append(parts, chunks.Chunks()...)
+		rows, size = rows-count, size+decoded
 	}
+	if parts == nil {
+		return nil, 0, io.EOF
+	}
+	column, err = columnar.Concat(parts)
+	return column, size, err
 }
 
-// nextColumns reads the wanted columns of Parquet side by side.
-func (t *Table) nextColumns(s *Stream, rows int64) (Batch, error) {
-	batch, failures := Batch{columns: make([]arrow.Array, len(t.readers))}, make([]error, len(t.readers))
-	sideBySide(t.Threads, len(t.readers), func(i int) {
-		if t.readers[i] == nil {
-			return
-		}
-		failures[i] = s.Guarded(Parquet, func() (err error) {
-			batch.columns[i], err = t.readers[i].next(rows)
-			return err
-		})
+// nextColumns reads the wanted columns of Parquet side by side. They share some room, and the batch ends with the first
+// column that has filled its share.
+func (t *Table) nextColumns(s *Stream, rows int64, room int) (Batch, error) {
+	wanted := slices.DeleteFunc(slices.Clone(t.readers), func(c *columnReader) bool { return c == nil })
+	failures := make([]error, len(wanted))
+	sideBySide(t.Threads, len(wanted), func(i int) {
+		failures[i] = s.Guarded(Parquet, func() error { return wanted[i].fill(rows, max(columnBytes, room/len(wanted))) })
 	})
-	for i, column := range batch.columns {
+	if err := cmp.Or(failures...); err != nil {
+		return Batch{}, err
+	}
+	batch, longest := Batch{columns: make([]arrow.Array, len(t.readers)), widths: make([]int, len(t.readers)), Rows: int(rows)}, 0
+	for _, c := range wanted {
+		batch.Rows, longest = min(batch.Rows, c.rest.Len()), max(longest, c.rest.Len())
+	}
+	for i, c := range t.readers {
 		switch {
-		case failures[i] != nil:
-			return Batch{}, failures[i]
-		case column == nil:
-		case batch.Rows > 0 && batch.Rows != column.Len():
+		case c == nil:
+			continue
+		case c.last && c.rest.Len() < longest:
 			return Batch{}, s.Unusable("it is damaged: its columns differ in length")
+		case c.rest.Len() == batch.Rows:
+			batch.columns[i], c.rest = c.rest, nil
 		default:
-			batch.Rows = column.Len()
+			batch.columns[i], c.rest = columnar.Slice(c.rest, 0, batch.Rows), columnar.Slice(c.rest, batch.Rows, c.rest.Len())
 		}
+		batch.widths[i] = c.width
 	}
 	return batch, nil
 }
@@ -133,9 +177,9 @@ func sideBySide(threads, count int, do func(i int)) {
 const servedBytes, servedBuffer = 16 << 20, 256 << 20
 
 func (s *Stream) openParquet(from Seekable, served bool) (*Table, error) {
-	room := allocator
+	room, batchBytes := allocator, servedBuffer
 	if served {
-		room.most = servedBuffer
+		room.most, batchBytes = servedBuffer, servedBytes
 	}
 	properties := parquet.NewReaderProperties(room)
 	properties.BufferedStreamEnabled = true // or each column of a row group is read as a whole
@@ -162,13 +206,18 @@ func (s *Stream) openParquet(from Seekable, served bool) (*Table, error) {
 	if served {
 		properties.BufferSize = max(properties.BufferSize, int64(min(columnBytes, servedBytes/max(1, meta.Schema.NumColumns()))))
 	}
-	t.next = s.checked(func() (Batch, error) { return t.nextColumns(s, step) }, step, from, meta)
+	t.next = s.checked(func() (Batch, error) { return t.nextColumns(s, step, batchBytes) }, step, from, meta)
 	err = t.describe(flatColumn{file: from, opened: opened, meta: meta, properties: properties, most: room.most})
 	if err == nil && len(t.readers) == 0 {
 		err = s.Unusable("it has no column")
 	}
 	if err != nil {
 		return nil, err
+	}
+	for i, c := range t.readers {
+		if _, fixed := t.Schema.Field(i).Type.(arrow.FixedWidthDataType); served && !fixed {
+			c.stride = 1
+		}
 	}
 	return t, nil
 }

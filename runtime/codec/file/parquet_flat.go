@@ -34,6 +34,8 @@ type flatColumn struct {
 	// dictionary is that of the row group, and words tells where its texts lie.
 	dictionary []byte
 	words      []stretch
+	// longest is the size of the longest of those texts.
+	longest int
 
 	// The page has left rows. Its values are plain unless coded.
 	left          int
@@ -75,8 +77,8 @@ func flatWidth(field *pqarrow.SchemaField, meta *metadata.FileMetaData) (width i
 	return 0, false
 }
 
-// next returns at most so many rows; nil if it gives up.
-func (c *flatColumn) next(most int) (column arrow.Array) {
+// next returns at most so many rows, and fewer once their texts fill the room; nil if it gives up.
+func (c *flatColumn) next(most, room int) (column arrow.Array) {
 	defer func() { _ = recover() }()
 	var values, validity []byte
 	var offsets []int32
@@ -84,8 +86,11 @@ func (c *flatColumn) next(most int) (column arrow.Array) {
 		values, offsets = make([]byte, 0, c.expected+c.expected/16+block), make([]int32, 1, most+1)
 	}
 	rows := 0
-	for rows < most && (c.left > 0 || c.turnPage()) {
+	for rows < most && (c.width > 0 || len(values) < room) && (c.left > 0 || c.turnPage()) {
 		count := min(c.left, most-rows)
+		if c.coded && c.longest > 0 {
+			count = min(count, 1+(room-len(values))/c.longest)
+		}
 		present := count
 		if !c.levels.skipOnes(count) {
 			if validity == nil {
@@ -201,6 +206,10 @@ func (c *flatColumn) readDictionary(page *pqfile.DictionaryPage, data []byte) {
 		return
 	}
 	c.words, _ = findTexts(c.words[:0], data, count)
+	c.longest = 0
+	for _, word := range c.words {
+		c.longest = max(c.longest, int(word.size))
+	}
 	c.dictionary = append(data, make([]byte, block)...)
 }
 

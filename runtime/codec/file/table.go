@@ -45,6 +45,15 @@ type Batch struct {
 	// columns may have nil for one that nobody wants.
 	columns []arrow.Array
 	Rows    int
+	// widths has the bytes of a row in each column of Parquet, whose buffers may serve several batches.
+	widths []int
+}
+
+func (b Batch) width(column int) int {
+	if b.widths != nil {
+		return b.widths[column]
+	}
+	return sizeOf(b.columns[column].Data()) / max(1, b.Rows)
 }
 
 // Header returns the names as the file has them.
@@ -135,7 +144,7 @@ func (t *Table) Cut(columns []int) func() (values []arrow.Array, rows int, err e
 			}
 			width := 1
 			for _, column := range columns {
-				width += sizeOf(batch.columns[column].Data()) / max(1, batch.Rows)
+				width += batch.width(column)
 			}
 			step = min(max(1, columnBytes/width), PieceRecords)
 		}
