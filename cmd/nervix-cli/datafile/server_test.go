@@ -342,3 +342,26 @@ func liveBytes() uint64 {
 	runtime.ReadMemStats(&stats)
 	return stats.HeapAlloc
 }
+
+// metered is a store that counts its requests.
+type metered struct {
+	*strings.Reader
+	requests int
+}
+
+func (m *metered) ReadAt(to []byte, at int64) (int, error) {
+	m.requests++
+	return m.Reader.ReadAt(to, at)
+}
+
+func TestUnreadColumnsCostNoRequests(t *testing.T) {
+	requests := func(fields ...arrow.Field) int {
+		saved := parquetOf(t, `{"ID":1}`, fields...)
+		store := &metered{Reader: strings.NewReader(saved)}
+		records, err := serve(t, parquetCodec, people, store, len(saved), false)
+		require.NoError(t, err)
+		require.Equal(t, []string{"1: 1 (null)"}, records)
+		return store.requests
+	}
+	require.Equal(t, requests(peopleFields[0]), requests(arrow.Field{Name: "unread", Type: arrow.StructOf(peopleFields...), Nullable: true}, peopleFields[0]))
+}

@@ -8,18 +8,19 @@ import (
 	"io"
 
 	"github.com/apache/arrow-go/v18/parquet/metadata"
+	"github.com/apache/arrow-go/v18/parquet/schema"
 	"github.com/apache/thrift/lib/go/thrift"
 )
 
-// checked lets next read only row groups whose pages match their checksums. The Arrow module ignores those, and would
-// give other values for a damaged page.
-func (s *Stream) checked(next func() (Batch, error), step int64, file io.ReaderAt, meta *metadata.FileMetaData) func() (Batch, error) {
+// checked lets next read only row groups whose wanted pages match their checksums. The Arrow module ignores those, and
+// would give other values for a damaged page.
+func (t *Table) checked(s *Stream, next func() (Batch, error), step int64, file io.ReaderAt, meta *metadata.FileMetaData) func() (Batch, error) {
 	group, ahead := 0, int64(0)
 	return func() (Batch, error) {
 		for ; ahead < step && group < meta.NumRowGroups(); group++ {
 			rows := meta.RowGroup(group)
 			for column := range rows.NumColumns() {
-				if chunk, err := rows.ColumnChunk(column); err == nil && damaged(file, chunk) {
+				if chunk, err := rows.ColumnChunk(column); err == nil && t.wants(meta.Schema, column) && damaged(file, chunk) {
 					return Batch{}, s.Unusable(fmt.Sprintf("it is damaged: in row group %d, a page of column %d does not match its checksum", group+1, column+1))
 				}
 			}
@@ -29,6 +30,12 @@ func (s *Stream) checked(next func() (Batch, error), step int64, file io.ReaderA
 		ahead -= int64(batch.Rows)
 		return batch, err
 	}
+}
+
+// wants reports whether a leaf of the schema may belong to a column that is read.
+func (t *Table) wants(columns *schema.Schema, leaf int) bool {
+	top := columns.Root().FieldIndexByField(columns.ColumnRoot(leaf))
+	return top < 0 || len(t.readers) != columns.Root().NumFields() || t.readers[top] != nil
 }
 
 // damaged reports whether a page of a chunk has another checksum than its header. Writers give one to all pages or to

@@ -206,7 +206,7 @@ func (s *Stream) openParquet(from Seekable, served bool) (*Table, error) {
 	if served {
 		properties.BufferSize = max(properties.BufferSize, int64(min(columnBytes, servedBytes/max(1, meta.Schema.NumColumns()))))
 	}
-	t.next = s.checked(func() (Batch, error) { return t.nextColumns(s, step, batchBytes) }, step, from, meta)
+	t.next = t.checked(s, func() (Batch, error) { return t.nextColumns(s, step, batchBytes) }, step, from, meta)
 	err = t.describe(flatColumn{file: from, opened: opened, meta: meta, properties: properties, most: room.most})
 	if err == nil && len(t.readers) == 0 {
 		err = s.Unusable("it has no column")
