@@ -103,3 +103,23 @@ func TestPagesOfParquetGiveTheValuesThatWereWritten(t *testing.T) {
 		require.Equal(t, rows, at)
 	}
 }
+
+func TestPagesInTheOldLZ4(t *testing.T) {
+	old, err := compress.GetCodec(compress.Codecs.Lz4)
+	require.NoError(t, err)
+	const size = "\x00\x00\x00"
+	for name, page := range map[string]string{
+		"a bare block": "\x40wxyz",
+		"one frame":    size + "\x04" + size + "\x05\x40wxyz",
+		"two frames":   size + "\x02" + size + "\x03\x20wx" + size + "\x02" + size + "\x03\x20yz",
+		"two blocks":   size + "\x04" + size + "\x03\x20wx" + size + "\x03\x20yz",
+	} {
+		unpacked, err := compress.Decode(old, make([]byte, 4), []byte(page))
+		require.NoError(t, err, name)
+		require.Equal(t, "wxyz", string(unpacked), name)
+		_, err = compress.Decode(old, make([]byte, 4), []byte(page[:len(page)-1]))
+		require.Error(t, err, name)
+		_, err = compress.Decode(old, make([]byte, 3), []byte(page))
+		require.Error(t, err, name)
+	}
+}

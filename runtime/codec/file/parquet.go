@@ -28,6 +28,9 @@ func init() {
 	if snappy, err := compress.GetCodec(compress.Codecs.Snappy); err == nil {
 		compress.RegisterCodec(compress.Codecs.Snappy, quickSnappy{snappy})
 	}
+	if raw, err := compress.GetCodec(compress.Codecs.Lz4Raw); err == nil {
+		compress.RegisterCodec(compress.Codecs.Lz4, oldLZ4{raw})
+	}
 }
 
 // quickSnappy compresses as hard as other writers do, where the Arrow module takes longer. It also reads the page of only
