@@ -97,7 +97,11 @@ func (r *reading) until(what string, reached func() bool) {
 }
 
 func (r *reading) finished() bool {
-	return strings.HasSuffix(connectortest.Standing(r.config.Notices, "files"), "finished")
+	return strings.Contains(r.standing("files"), ", finished")
+}
+
+func (r *reading) standing(subject string) string {
+	return connectortest.Standing(r.config.Notices, subject)
 }
 
 // once runs a source without EVERY to its end, and returns what it has admitted.

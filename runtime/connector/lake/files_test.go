@@ -88,6 +88,25 @@ func TestMatch(t *testing.T) {
 	}
 }
 
+func TestMarkersAndStagingFilesAreSkippedUnlessTheyAreNamed(t *testing.T) {
+	data := []string{"_a", "_committed_orders", "_day=1/a", "_metadata.json", "a.part/b", "a.part1"}
+	skipped := []string{"_SUCCESS", "_committed_1", "_spark_metadata/0", "_temporary/b.part", "_tmp.out/a", "a._COPYING_", "b.part", "d/_started_7"}
+	r := newReading(t, "FOLDER")
+	for _, name := range slices.Concat(data, skipped) {
+		r.put(name, name)
+	}
+	require.Equal(t, data, r.once())
+	require.Equal(t, "6 read, finished; 8 skipped as markers or staging files", r.standing("files"))
+	for pattern, want := range map[string]string{
+		"_SUCCESS": "_SUCCESS", "**.part": "b.part", "_spark_metadata/*": "_spark_metadata/0", "_temporary/b.part": "_temporary/b.part", "_*/*": "_day=1/a",
+	} {
+		r.plan.Match, r.disk.saved = pattern, nil
+		require.Equal(t, []string{want}, r.once(), pattern)
+	}
+	r.plan.Location, r.plan.Match = "in/_tmp.out", ""
+	require.Equal(t, []string{"_tmp.out/a"}, r.once())
+}
+
 func TestAListingHasManyPagesAndASaveOnlyChanges(t *testing.T) {
 	for _, system := range stores {
 		t.Run(system, func(t *testing.T) {

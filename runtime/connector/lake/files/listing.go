@@ -11,9 +11,6 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// unfinished is the folder in which Spark and Hadoop write files, and leave those of failed attempts.
-const unfinished = "_temporary"
-
 // found is the result of a listing.
 type found struct {
 	watermark.Listing
@@ -38,9 +35,14 @@ func (s *source) list(ctx context.Context) (*found, error) {
 	for _, f := range t.open {
 		open[f.digest], now.busy = true, now.busy || !f.ended
 	}
+	skipped := 0
 	err := s.store.List(ctx, s.below, func(object storage.Object) {
 		s.MarkReady() // a long listing must not hold up the start
-		if !s.matches(object.Name) || strings.Contains("/"+object.Name, "/"+unfinished+"/") {
+		if !s.matches(object.Name) {
+			return
+		}
+		if s.skips(object.Name) {
+			skipped++
 			return
 		}
 		d := digestOf(object.Name, object.Version)
@@ -64,7 +66,7 @@ func (s *source) list(ctx context.Context) (*found, error) {
 	}
 	t.listed(now.began)
 	slices.SortFunc(now.files, func(a, b storage.Object) int { return strings.Compare(a.Name, b.Name) })
-	s.waiting, s.unread = waiting, len(now.files)
+	s.waiting, s.unread, s.skipped = waiting, len(now.files), skipped
 	if now.busy = now.busy || len(now.files) > 0; now.busy {
 		now.Found()
 	}
@@ -108,6 +110,9 @@ func (s *source) describe(finished bool) {
 	text := fmt.Sprintf("%d read, %d to read", len(t.finished), len(t.open)+s.unread+len(s.waiting))
 	if finished {
 		text = fmt.Sprintf("%d read, finished", len(t.finished))
+	}
+	if s.skipped > 0 {
+		text += fmt.Sprintf("; %d skipped as markers or staging files", s.skipped)
 	}
 	s.config.Notices.Show("files", text)
 	s.held.Store(int64(cap(s.buffer) + digestBytes*(len(t.finished)+len(s.waiting)+s.unread)))

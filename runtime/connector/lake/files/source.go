@@ -56,6 +56,8 @@ type source struct {
 	// waiting has since when each version is seen that may still be written to, and unread counts the files that can be begun.
 	waiting map[digest]time.Time
 	unread  int
+	// skipped counts the markers and staging files of the last listing.
+	skipped int
 
 	// outage spaces the tries after failures of the store or of a save, and retry those after failed records.
 	outage, retry connector.Backoff
