@@ -279,6 +279,84 @@ func TestAFailedRequestIsRepeatedAndAReplacedObjectIsReadAnew(t *testing.T) {
 	}
 }
 
+// deny answers each request for a file whose name has an ending with a status.
+func (r *reading) deny(ending string, status int) (mend func()) {
+	return r.cloud.Play(func(w http.ResponseWriter, request *http.Request, serve http.HandlerFunc) {
+		if strings.HasSuffix(request.URL.Path, ending) {
+			w.WriteHeader(status)
+		} else {
+			serve(w, request)
+		}
+	})
+}
+
+func TestAnUnreadableFileHoldsTheWatermarkButNoOtherFile(t *testing.T) {
+	for system, status := range map[string]int{"S3": http.StatusForbidden, "AZURE_BLOB": http.StatusConflict, "GCS": http.StatusNotFound} {
+		t.Run(system, func(t *testing.T) {
+			t.Parallel()
+			r := newReading(t, system)
+			if system != "S3" {
+				r.plan.Every = int64(10 * time.Millisecond)
+			}
+			for _, name := range []string{"a.cold", "b", "c.cold", "d"} {
+				r.put(name, name)
+			}
+			mend := r.deny(".cold", status)
+			stop := func() {}
+			for range 2 {
+				stop()
+				stop = r.start()
+				r.until("the warning", func() bool {
+					return r.standing("files") == "2 read, 0 to read, 2 unreadable" && strings.Contains(r.standing("unreadable"), "file 'a.cold'")
+				})
+				require.Equal(t, watermark.None, r.config.Progress.Watermark())
+			}
+			mend()
+			r.until("the rest", func() bool { return strings.HasPrefix(r.standing("files"), "4 read") })
+			require.ElementsMatch(t, []string{"b", "d", "a.cold", "c.cold"}, r.graph.Records())
+			require.Equal(t, r.graph.Records(), r.graph.Counted())
+			require.Empty(t, r.standing("unreadable"))
+			require.Empty(t, r.heard.Gaps())
+		})
+	}
+}
+
+func TestFilesKeepTheirOrderIfAllAreDeniedOrTheyAreInTimeOrder(t *testing.T) {
+	for ending, ordered := range map[string]bool{".txt": false, "a.txt": true} {
+		r := newReading(t, "S3")
+		r.plan.InTimeOrder = ordered
+		r.put("a.txt", "a")
+		r.put("b.txt", "b")
+		mend := r.deny(ending, http.StatusForbidden)
+		r.start()
+		r.until("the outage", func() bool { return r.graph.State() != nil })
+		require.ErrorContains(t, r.graph.State(), "file 'a.txt'")
+		mend()
+		r.until("the end", r.finished)
+		require.Equal(t, []string{"a", "b"}, r.graph.Records())
+		require.NoError(t, r.graph.State())
+	}
+}
+
+func TestMatchGetsPastADeniedFileThatIsOpen(t *testing.T) {
+	r := newReading(t, "S3")
+	r.graph.Outcome = func(record string, _ int) (<-chan struct{}, error) {
+		return map[bool]chan struct{}{true: make(chan struct{})}[record == "a"], nil
+	}
+	r.put("a.cold", "a")
+	stop := r.start()
+	r.until("the record", func() bool { return len(r.graph.Records()) == 1 })
+	stop()
+	r.put("b", "b")
+	r.deny(".cold", http.StatusForbidden)
+	stop = r.start()
+	r.until("the outage", func() bool { return r.graph.State() != nil })
+	stop()
+	r.plan.Match = "b"
+	require.Equal(t, []string{"b"}, r.once())
+	require.Contains(t, r.heard.Gaps()[0].Text, "file 'a.cold' cannot be read to its end")
+}
+
 func TestNoOtherAnswerPassesForAnEmptyListing(t *testing.T) {
 	for system := range buckets {
 		for _, fault := range []laketest.Fault{laketest.Refuse(http.StatusOK, "{}"), laketest.Refuse(http.StatusOK, "<html/>"), laketest.Refuse(http.StatusNotFound, "")} {

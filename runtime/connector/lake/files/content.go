@@ -3,7 +3,6 @@ package files
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 
 	"nervix/runtime/connector/lake/storage"
@@ -12,12 +11,12 @@ import (
 // The bytes of one request to a bucket, and of one read in a folder.
 const remoteStep, localStep = 4 << 20, 1 << 20
 
-// content is one version of a file. It repeats a request that fails, so its only errors are storage.ErrChanged and that of
-// the context. It uses the buffer of its source.
+// content is one version of a file. It repeats a request that fails, so its only errors are storage.ErrChanged, that of
+// the context, and a denial that the source may pass over. It uses the buffer of its source.
 type content struct {
 	*source
 	ctx context.Context
-	of  storage.Object
+	of  *openFile
 	// ahead are the bytes from an offset on that were fetched last, and next is where Read goes on.
 	ahead      []byte
 	from, next int64
@@ -84,12 +83,15 @@ func (c *content) fill(offset int64) error {
 
 func (c *content) fetch(into []byte, offset int64) error {
 	for {
-		err := c.store.Read(c.ctx, c.below, c.of, into, offset)
+		err := c.store.Read(c.ctx, c.below, c.of.object(), into, offset)
 		if err == nil || errors.Is(err, storage.ErrChanged) {
 			c.recovered(fetching)
 			return err
 		}
-		if c.ctx.Err() != nil || !c.fail(c.ctx, fetching, c.Unavailable(fmt.Errorf("file '%s': %w", c.of.Name, err))) {
+		if storage.Denied(err) && c.mayPassOver(c.of) {
+			return err
+		}
+		if c.ctx.Err() != nil || !c.fail(c.ctx, fetching, c.unavailable(c.of, err)) {
 			return context.Cause(c.ctx)
 		}
 	}

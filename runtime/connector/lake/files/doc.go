@@ -8,6 +8,8 @@
 // After a failed record the source does what it does after a crash: it reads the files that are open again, and passes over
 // their settled records. It keeps no payloads.
 //
+// A file that the store denies is passed over and tried again. It holds the watermark meanwhile, so that its rows are not late.
+//
 // A finished file is remembered by a digest of its name and version. The tests are in package lake, beside the sinks
 // whose files must read back.
 //

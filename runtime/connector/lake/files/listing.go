@@ -36,6 +36,7 @@ func (s *source) list(ctx context.Context) (*found, error) {
 		open[f.digest], now.busy = true, now.busy || !f.ended
 	}
 	skipped := 0
+	s.witnesses = witnesses{proven: s.witnesses.proven}
 	err := s.store.List(ctx, s.below, func(object storage.Object) {
 		s.MarkReady() // a long listing must not hold up the start
 		if !s.matches(object.Name) {
@@ -46,7 +47,14 @@ func (s *source) list(ctx context.Context) (*found, error) {
 			return
 		}
 		d := digestOf(object.Name, object.Version)
-		if matched = true; t.see(d) || open[d] || len(now.files)+len(waiting) > mostFiles {
+		matched = true
+		if f, is := s.unreadable[d]; is {
+			f.listing = t.listing + 1
+			s.unreadable[d] = f
+			return
+		}
+		s.witnesses.see(object)
+		if t.see(d) || open[d] || len(now.files)+len(waiting) > mostFiles {
 			return
 		}
 		if s.local && s.plan.Every > 0 {
@@ -65,9 +73,11 @@ func (s *source) list(ctx context.Context) (*found, error) {
 		return nil, err
 	}
 	t.listed(now.began)
+	now.files = append(now.files, s.retryUnreadable(ctx)...)
 	slices.SortFunc(now.files, func(a, b storage.Object) int { return strings.Compare(a.Name, b.Name) })
 	s.waiting, s.unread, s.skipped = waiting, len(now.files), skipped
-	if now.busy = now.busy || len(now.files) > 0; now.busy {
+	now.busy = now.busy || len(now.files)+len(s.unreadable) > 0
+	if now.busy {
 		now.Found()
 	}
 	warning := ""
@@ -79,12 +89,12 @@ func (s *source) list(ctx context.Context) (*found, error) {
 }
 
 // endRound follows the last record of a listing. If that has left files to the next one, only the listing before it is whole.
-func (s *source) endRound(now, before *found, missed bool) {
+func (s *source) endRound(now, before *found) {
 	whole := now
 	if now.unsure {
 		whole = before
 	}
-	if whole != nil && !missed {
+	if whole != nil && len(s.unreadable) == 0 {
 		s.rounds = append(s.rounds, round{whole.Listing, s.tracker.next, !now.unsure && !now.busy})
 	}
 	now.files = nil
@@ -99,7 +109,7 @@ func (s *source) advance() {
 	}
 	for ; len(s.rounds) > 0 && t.committed() >= s.rounds[0].end; s.rounds = s.rounds[1:] {
 		s.config.Progress.SettleTo(0, s.rounds[0].end-1)
-		s.rounds[0].Read(s.rounds[0].quiet, len(t.open)+s.unread > 0)
+		s.rounds[0].Read(s.rounds[0].quiet, len(t.open)+s.unread+len(s.unreadable) > 0)
 		s.recovered(delivering)
 	}
 }
@@ -111,9 +121,12 @@ func (s *source) describe(finished bool) {
 	if finished {
 		text = fmt.Sprintf("%d read, finished", len(t.finished))
 	}
+	if len(s.unreadable) > 0 {
+		text += fmt.Sprintf(", %d unreadable", len(s.unreadable))
+	}
 	if s.skipped > 0 {
 		text += fmt.Sprintf("; %d skipped as markers or staging files", s.skipped)
 	}
 	s.config.Notices.Show("files", text)
-	s.held.Store(int64(cap(s.buffer) + digestBytes*(len(t.finished)+len(s.waiting)+s.unread)))
+	s.held.Store(int64(cap(s.buffer) + digestBytes*(len(t.finished)+len(s.waiting)+len(s.unreadable)+s.unread)))
 }

@@ -14,38 +14,27 @@ import (
 	"nervix/runtime/connector/lake/storage"
 )
 
-// readAll reads the rest of the open files, and those of a listing. missed tells of one that has changed before its first record.
-func (s *source) readAll(ctx context.Context, now *found) (missed bool, _ error) {
+// readAll reads the rest of the open files, and those of a listing.
+func (s *source) readAll(ctx context.Context, now *found) error {
 	t := s.tracker
 	for _, f := range slices.Clone(t.open) {
 		if f.ended {
 			continue
 		}
 		if err := s.read(ctx, f); err != nil {
-			return false, err
-		}
-		if f.lost {
-			s.reportGap(f)
+			return err
 		}
 	}
 	for _, object := range now.files {
-		if len(t.finished)+len(t.open) >= mostFiles {
-			return false, &failure.TooManyFiles{Limit: mostFiles}
+		if len(t.finished)+len(t.open)+len(s.unreadable) >= mostFiles {
+			return &failure.TooManyFiles{Limit: mostFiles}
 		}
-		f := t.begin(object)
 		s.unread--
-		if err := s.read(ctx, f); err != nil {
-			return false, err
-		}
-		if missed = missed || f.lost && f.sent == 0; f.lost && f.sent > 0 {
-			s.reportGap(f)
+		if err := s.read(ctx, t.begin(object)); err != nil {
+			return err
 		}
 	}
-	return missed, nil
-}
-
-func (s *source) reportGap(f *openFile) {
-	s.config.Notices.Gap(0, "file '"+f.Name+"' was changed or removed before it was read to its end; a new version is read from its beginning")
+	return nil
 }
 
 // read returns when the last record of a file is on its way.
@@ -53,7 +42,7 @@ func (s *source) read(ctx context.Context, f *openFile) error {
 	if err := s.save(ctx); err != nil {
 		return err
 	}
-	reader := s.format.Open(f.Name, f.Size, &content{source: s, ctx: ctx, of: f.object()})
+	reader := s.format.Open(f.Name, f.Size, &content{source: s, ctx: ctx, of: f})
 	reader.Objects = s.config.Originals
 	for passed := int64(0); ; {
 		group, err := reader.Next()
@@ -70,11 +59,14 @@ func (s *source) read(ctx context.Context, f *openFile) error {
 		case damaged:
 			err = s.deliver(ctx, f, file.Group{Records: [][]byte{nil}, Starts: []connector.Start{{}}, Lines: []int64{0}}, damage)
 		case errors.Is(err, storage.ErrChanged):
-			err = s.lose(ctx, f)
+			return s.lose(ctx, f)
+		case storage.Denied(err):
+			return s.passOver(ctx, f, err)
 		case err == io.EOF:
 			err = nil
 		}
 		if err == nil {
+			s.witnesses.proven = f.object()
 			s.tracker.end(f)
 		}
 		return err
@@ -84,7 +76,11 @@ func (s *source) read(ctx context.Context, f *openFile) error {
 // lose gives up a version that is gone. It fails instead while the whole folder is empty, as that of a missing mount is:
 // the version would come back as a new file, and the records that were delivered would count twice.
 func (s *source) lose(ctx context.Context, f *openFile) error {
-	if s.local && !f.untouched {
+	if f.untouched {
+		s.setAside(f, storage.ErrChanged)
+		return nil
+	}
+	if s.local {
 		empty := true
 		if err := s.store.List(ctx, s.below, func(storage.Object) { empty = false }); err != nil {
 			return err
@@ -93,9 +89,16 @@ func (s *source) lose(ctx context.Context, f *openFile) error {
 			return failure.Safe(errors.New("file '" + f.Name + "' was partly read, and the location is empty now; mount the folder again, or put any file into it to go on without the rest"))
 		}
 	}
+	s.abandon(f, "was changed or removed before it was read to its end; a new version is read from its beginning")
+	return nil
+}
+
+// abandon reports the rest of a file as a gap.
+func (s *source) abandon(f *openFile, reason string) {
 	f.lost = true
 	s.tracker.pass(f.First + f.sent)
-	return nil
+	s.tracker.end(f)
+	s.config.Notices.Gap(0, "file '"+f.Name+"' "+reason)
 }
 
 // deliver admits the next records of a file, as the window of MODE lets it.

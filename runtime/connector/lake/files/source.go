@@ -58,6 +58,10 @@ type source struct {
 	unread  int
 	// skipped counts the markers and staging files of the last listing.
 	skipped int
+	// unreadable has the files that were passed over, and pause is the time between their tries without EVERY.
+	unreadable map[digest]unreadableFile
+	pause      time.Duration
+	witnesses  witnesses
 
 	// outage spaces the tries after failures of the store or of a save, and retry those after failed records.
 	outage, retry connector.Backoff
@@ -84,7 +88,8 @@ func (f Folders) Open(_ context.Context, config connector.SourceConfig) (connect
 	s := &source{
 		Status: connector.NewStatus(config.Ingestor), config: config, plan: plan, local: config.Client.System == "FOLDER",
 		outage: connector.NewBackoff(connector.DefaultRetry), retry: connector.NewBackoff(config.Delivery.Retry),
-		impaired: listing, // so that the first one reports the source as ready
+		unreadable: map[digest]unreadableFile{},
+		impaired:   listing, // so that the first one reports the source as ready
 	}
 	var err error
 	if s.below, err = storage.Locate(config.Client, plan.Location); err != nil {
@@ -171,20 +176,20 @@ func (s *source) follow(ctx context.Context) (_ trouble, err error) {
 		}
 		s.recovered(listing)
 		s.MarkReady()
-		missed, err := s.readAll(ctx, now)
-		if err != nil {
+		if err := s.readAll(ctx, now); err != nil {
 			return delivering, err
 		}
-		s.endRound(now, before, missed)
-		pause := time.Until(now.began.Add(time.Duration(s.plan.Every)))
-		switch before = now; {
+		s.endRound(now, before)
+		before = now
+		switch {
 		case s.plan.Every > 0:
-		case missed: // the next listing has the new version
-			pause = time.Second
+			err = s.rest(ctx, time.Until(now.began.Add(time.Duration(s.plan.Every))))
+		case len(s.unreadable) > 0:
+			err = s.awaitChange(ctx)
 		default:
-			return delivering, s.finish(ctx)
+			err = s.finish(ctx)
 		}
-		if err := s.rest(ctx, pause); err != nil {
+		if err != nil {
 			return delivering, err
 		}
 	}

@@ -47,7 +47,7 @@ type openFile struct {
 	digest digest
 	// sent counts the records that are settled or on their way.
 	sent int64
-	// ended tells that no further one will come, and lost that this is because the version is gone.
+	// ended tells that no further one will come, and lost that this is because the rest was given up.
 	ended, lost bool
 	// untouched tells that it was begun in this process, and no record has been delivered yet.
 	untouched bool
@@ -178,6 +178,15 @@ func (t *fileTracker) begin(object storage.Object) *openFile {
 	return f
 }
 
+// withdraw takes back the beginning of an untouched file.
+func (t *fileTracker) withdraw(f *openFile) {
+	at := slices.Index(t.open, f)
+	if at == 0 { // the committed offset must not go back
+		t.next = max(t.next, f.First)
+	}
+	t.open, t.changed = slices.Delete(t.open, at, at+1), true
+}
+
 // end notes that a file has no further record.
 func (t *fileTracker) end(f *openFile) {
 	f.ended, t.next = true, max(t.next, f.First+f.sent)
@@ -201,8 +210,11 @@ func (t *fileTracker) settle(records int64) {
 	}
 }
 
-// retreat makes all records that are not settled come again.
+// retreat makes all records that are not settled come again. Untouched files come with the next listing.
 func (t *fileTracker) retreat() {
+	for len(t.open) > 0 && t.open[len(t.open)-1].untouched {
+		t.withdraw(t.open[len(t.open)-1])
+	}
 	for _, f := range t.open {
 		f.sent, f.ended, f.lost = f.Settled, false, false
 	}

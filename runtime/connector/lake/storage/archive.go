@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"net/http"
 	"slices"
 	"strings"
@@ -22,6 +23,12 @@ type Object struct {
 
 // ErrChanged tells that a store no longer has a version.
 var ErrChanged = errors.New("the file has changed or is gone")
+
+// Denied reports whether a store has a file, but does not give it out. An archived object gets 403 from S3, and 409 from
+// Azure. The error does not tell whether other files are denied too.
+func Denied(err error) bool {
+	return errors.Is(err, fs.ErrPermission) || Refused(err, http.StatusForbidden) || Refused(err, http.StatusConflict)
+}
 
 // Archive is the storage of a client for a source. It is safe for concurrent use.
 type Archive interface {
