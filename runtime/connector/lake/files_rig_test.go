@@ -145,8 +145,8 @@ type disk struct {
 	saved        *checkpoint.Offsets
 	saves, crash int
 	landing      bool
-	// written counts the bytes of digests.
-	written int
+	// written counts the bytes of digests, and opened the entries of open files.
+	written, opened int
 }
 
 func (d *disk) Load(context.Context) (*checkpoint.Offsets, error) {
@@ -159,6 +159,7 @@ func (d *disk) Save(_ context.Context, offsets *checkpoint.Offsets) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.saves++
+	d.opened += len(offsets.Files.Open)
 	if d.crash == 0 || d.saves < d.crash || d.saves == d.crash && d.landing {
 		d.saved, d.written = nodestate.FollowOffsets(d.saved, offsets.Clone()), d.written+len(offsets.Files.Digests)
 	}

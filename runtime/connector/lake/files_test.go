@@ -121,6 +121,67 @@ func TestAListingHasManyPagesAndASaveOnlyChanges(t *testing.T) {
 	}
 }
 
+func TestSmallFilesThatAwaitACommitShareTheirSaves(t *testing.T) {
+	inFolder(t, func(t *testing.T, r *reading) {
+		commit, names := make(chan struct{}), numbered("f", 600)
+		r.graph.Outcome = func(string, int) (<-chan struct{}, error) { return commit, nil }
+		for _, name := range names {
+			r.put(name, name)
+		}
+		r.start()
+		synctest.Wait()
+		require.Equal(t, names, r.graph.Records())
+		require.Less(t, r.disk.opened, 4*len(names))
+		close(commit)
+		r.until("the end", r.finished)
+		require.Equal(t, names, r.graph.Counted())
+	})
+}
+
+func TestAFileWithMoreRecordsThanBytesSharesNoOffsetWithTheNext(t *testing.T) {
+	const records = 17_000
+	var packed bytes.Buffer
+	packer := gzip.NewWriter(&packed)
+	_, err := packer.Write(bytes.Repeat([]byte("a\n"), records))
+	require.NoError(t, errors.Join(err, packer.Close()))
+	for crash := 4; crash < 7; crash++ { // at the save of the move, and at the next save
+		inFolder(t, func(t *testing.T, r *reading) {
+			r.disk.crash, r.disk.landing = crash/2, crash%2 == 1
+			r.put("a", packed.String())
+			r.put("b", "b")
+			stop := r.start()
+			r.until("the crash", r.disk.failed)
+			stop()
+			r.disk.crash = 0
+			r.once()
+			require.Equal(t, []string{"a", "b"}, r.graph.Counted()[records-1:])
+		})
+	}
+}
+
+func TestSmallObjectsAreFetchedSideBySide(t *testing.T) {
+	r, names := newReading(t, "S3"), numbered("f", 8)
+	for _, name := range names {
+		r.put(name, name)
+	}
+	var requests atomic.Int32
+	together := make(chan struct{})
+	r.cloud.Play(func(w http.ResponseWriter, request *http.Request, serve http.HandlerFunc) {
+		if request.Header.Get("Range") != "" {
+			if int(requests.Add(1)) == len(names) {
+				close(together)
+			}
+			select {
+			case <-together:
+			case <-request.Context().Done():
+			}
+		}
+		serve(w, request)
+	})
+	require.Equal(t, names, r.once())
+	require.EqualValues(t, len(names), requests.Load())
+}
+
 func TestFilesArriveOutOfOrderHalfWrittenAndReplaced(t *testing.T) {
 	inFolder(t, func(t *testing.T, r *reading) {
 		r.plan.Every = int64(time.Minute)
@@ -175,7 +236,7 @@ func TestStateCountsEachRecordOnceAfterACrashAtEachSave(t *testing.T) {
 				r.graph.Outcome = func(record string, before int) (<-chan struct{}, error) {
 					settled := make(chan struct{})
 					time.AfterFunc(150*time.Millisecond, func() { close(settled) })
-					return settled, map[bool]error{true: connectortest.ErrFailed}[record == "b0004" && before == 0]
+					return settled, map[bool]error{true: connectortest.ErrFailed}[before == slices.Index([]string{"b0004", "c0000", "c0002", "e"}, record)]
 				}
 				r.put("a", "a")
 				r.put("b", numbered("b", 7)...)

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"io"
+	"sync"
+	"sync/atomic"
 
 	"nervix/runtime/connector/lake/storage"
 )
@@ -95,4 +97,28 @@ func (c *content) fetch(into []byte, offset int64) error {
 			return context.Cause(c.ctx)
 		}
 	}
+}
+
+// fetchAhead gets small files from a bucket side by side. A worker ends at its first failure, and leaves that to the reading of the file.
+func (s *source) fetchAhead(ctx context.Context, files []*openFile) {
+	if s.local || len(files) == 1 {
+		return
+	}
+	var taken atomic.Int64
+	var workers sync.WaitGroup
+	for range min(storage.Downloads, len(files)) {
+		workers.Go(func() {
+			for i := int(taken.Add(1)); i <= len(files); i = int(taken.Add(1)) {
+				f := files[i-1]
+				whole := make([]byte, f.Size)
+				switch err := s.store.Read(ctx, s.below, f.object(), whole, 0); {
+				case err == nil:
+					f.fetched = whole
+				case !errors.Is(err, storage.ErrChanged):
+					return
+				}
+			}
+		})
+	}
+	workers.Wait()
 }

@@ -128,5 +128,9 @@ func (s *source) describe(finished bool) {
 		text += fmt.Sprintf("; %d skipped as markers or staging files", s.skipped)
 	}
 	s.config.Notices.Show("files", text)
-	s.held.Store(int64(cap(s.buffer) + digestBytes*(len(t.finished)+len(s.waiting)+len(s.unreadable)+s.unread)))
+	buffered := cap(s.buffer)
+	for _, f := range t.open {
+		buffered += len(f.fetched)
+	}
+	s.held.Store(int64(buffered + digestBytes*(len(t.finished)+len(s.waiting)+len(s.unreadable)+s.unread)))
 }

@@ -14,35 +14,49 @@ import (
 	"nervix/runtime/connector/lake/storage"
 )
 
+// Small files are begun together, with one save: begunFiles of them, as far as they fit into begunBytes.
+const begunFiles, begunBytes = 256, 4 << 20
+
 // readAll reads the rest of the open files, and those of a listing.
 func (s *source) readAll(ctx context.Context, now *found) error {
 	t := s.tracker
-	for _, f := range slices.Clone(t.open) {
-		if f.ended {
-			continue
-		}
-		if err := s.read(ctx, f); err != nil {
-			return err
-		}
+	if err := s.readEach(ctx, slices.DeleteFunc(slices.Clone(t.open), func(f *openFile) bool { return f.ended })); err != nil {
+		return err
 	}
-	for _, object := range now.files {
-		if len(t.finished)+len(t.open)+len(s.unreadable) >= mostFiles {
+	for rest := now.files; len(rest) > 0; {
+		room := mostFiles - len(t.finished) - len(t.open) - len(s.unreadable)
+		if room <= 0 {
 			return &failure.TooManyFiles{Limit: mostFiles}
 		}
-		s.unread--
-		if err := s.read(ctx, t.begin(object)); err != nil {
+		// Each save writes all open files, so the more are open, the more are begun together.
+		most := min(room, len(rest), max(begunFiles, len(t.open)/2))
+		count := 1
+		for size := rest[0].Size; count < most && size+rest[count].Size <= begunBytes; count++ {
+			size += rest[count].Size
+		}
+		begun := t.begin(rest[:count])
+		rest, s.unread = rest[count:], s.unread-count
+		s.fetchAhead(ctx, begun)
+		if err := s.readEach(ctx, begun); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+// readEach reads some open files, once their offsets are saved.
+func (s *source) readEach(ctx context.Context, files []*openFile) error {
+	err := s.save(ctx)
+	for ; err == nil && len(files) > 0; files = files[1:] {
+		err = s.read(ctx, files[0])
+	}
+	return err
+}
+
 // read returns when the last record of a file is on its way.
 func (s *source) read(ctx context.Context, f *openFile) error {
-	if err := s.save(ctx); err != nil {
-		return err
-	}
-	reader := s.format.Open(f.Name, f.Size, &content{source: s, ctx: ctx, of: f})
+	reader := s.format.Open(f.Name, f.Size, &content{source: s, ctx: ctx, of: f, ahead: f.fetched})
+	f.fetched = nil
 	reader.Objects = s.config.Originals
 	for passed := int64(0); ; {
 		group, err := reader.Next()
@@ -107,7 +121,7 @@ func (s *source) deliver(ctx context.Context, f *openFile, group file.Group, dam
 		if err := cmp.Or(s.collect(false), context.Cause(ctx)); err != nil {
 			return err
 		}
-		if time.Since(s.saved) >= saveInterval {
+		if s.tracker.makeRoom(f, len(group.Lines)) || time.Since(s.saved) >= saveInterval {
 			if err := s.save(ctx); err != nil {
 				return err
 			}

@@ -19,7 +19,7 @@ import (
 const (
 	// openRecords may wait for their outcomes, unless MODE says otherwise. Many groups then share a write of state.
 	openRecords = 64 << 10
-	// saveInterval is the least time between two saves within a file.
+	// saveInterval is the least time between two saves of progress.
 	saveInterval = 200 * time.Millisecond
 	// longestSave bounds a save, and lastSave the one at the end of the source.
 	longestSave, lastSave = 30 * time.Second, 5 * time.Second

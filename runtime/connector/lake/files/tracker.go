@@ -24,6 +24,9 @@ const (
 	entryBytes, forgotten = 24, -1
 	// slack is the number of writes and of outdated entries after which even a small tracker is written whole.
 	slack = 1024
+	// spareOffsets are reserved for a file beyond one for each byte. Reading it takes more nanoseconds than that, so the
+	// offsets do not run away from the clock.
+	spareOffsets = 1 << 14
 )
 
 // digest stands for a version of a file. It is stored, and must not change.
@@ -51,6 +54,8 @@ type openFile struct {
 	ended, lost bool
 	// untouched tells that it was begun in this process, and no record has been delivered yet.
 	untouched bool
+	// fetched has all bytes of the file if they were fetched ahead, until it is read.
+	fetched []byte
 }
 
 func (f *openFile) object() storage.Object {
@@ -169,13 +174,31 @@ func appendEntry(to []byte, d digest, absent int64) []byte {
 	return binary.LittleEndian.AppendUint64(append(to, d[:]...), uint64(absent))
 }
 
-// begin gives a file its offsets. All files before it have ended.
-func (t *fileTracker) begin(object storage.Object) *openFile {
-	f := &openFile{digest: digestOf(object.Name, object.Version), untouched: true, OpenFile: checkpoint.OpenFile{
-		Name: object.Name, Version: object.Version, Size: object.Size, First: max(t.next, time.Now().UnixNano()),
-	}}
-	t.open, t.changed = append(t.open, f), true
-	return f
+// begin gives some files their offsets. All files before them have ended.
+func (t *fileTracker) begin(objects []storage.Object) (begun []*openFile) {
+	first := max(t.next, time.Now().UnixNano())
+	for _, object := range objects {
+		begun = append(begun, &openFile{digest: digestOf(object.Name, object.Version), untouched: true, OpenFile: checkpoint.OpenFile{
+			Name: object.Name, Version: object.Version, Size: object.Size, First: first,
+		}})
+		first += object.Size + spareOffsets
+	}
+	t.open, t.changed = append(t.open, begun...), true
+	return begun
+}
+
+// makeRoom moves the later files if further records of a compressed file would reach their offsets. Those files have then
+// delivered nothing yet, also before a crash. A move must be saved before the records are delivered.
+func (t *fileTracker) makeRoom(f *openFile, records int) (moved bool) {
+	later, needed := t.open[slices.Index(t.open, f)+1:], f.sent+int64(records)
+	if len(later) == 0 || f.First+needed <= later[0].First {
+		return false
+	}
+	for _, other := range later {
+		other.First += 2 * needed
+	}
+	t.changed = true
+	return true
 }
 
 // withdraw takes back the beginning of an untouched file.

@@ -26,8 +26,8 @@ const (
 	slowestUpload = 256 << 10
 	// mostAnswer bounds the metadata of a table and a list of its manifests, and mostRefusal what is searched for a code.
 	mostAnswer, mostRefusal = 256 << 20, 16 << 10
-	// Uploads is the number of requests that a store is made for at a time.
-	Uploads = 4
+	// Uploads and Downloads are the numbers of requests that a sink and a source make at a time.
+	Uploads, Downloads = 4, 16
 )
 
 // Service is an HTTP server that a client names.
@@ -52,7 +52,7 @@ func NewService(name string, settings connector.Settings, setting, address strin
 	}
 	s := &Service{Address: checked.URL, Header: http.Header{}, name: name, timeout: cmp.Or(timeout, defaultTimeout)}
 	s.web = remote.NewHTTPClient(checked.TLS, s.timeout)
-	s.web.MaxIdleConnsPerHost, s.web.WriteBufferSize = Uploads, 64<<10
+	s.web.MaxIdleConnsPerHost, s.web.WriteBufferSize = Downloads, 64<<10
 	return s, nil
 }
 
