@@ -201,6 +201,34 @@ func TestFilesArriveOutOfOrderHalfWrittenAndReplaced(t *testing.T) {
 	})
 }
 
+func TestANewVersionOfAFileGivesAWarning(t *testing.T) {
+	inFolder(t, func(t *testing.T, r *reading) {
+		r.plan.Every = int64(time.Second)
+		r.put("a", "a")
+		r.put("old", "old")
+		stop := r.start()
+		pass(time.Minute)
+		stop()
+		r.put("b", "b")
+		stop = r.start()
+		pass(time.Minute)
+		require.NoError(t, os.Remove(r.path("old")))
+		r.put("c", "c")
+		pass(time.Minute)
+		require.Empty(t, r.heard.Warnings())
+
+		r.put("a", "a", "more")
+		r.put("b", "b", "more")
+		pass(time.Minute)
+		require.Regexp(t, "^file 'b' has changed.*changed files: 2", r.standing("versions"))
+		stop()
+		require.NoError(t, os.Chtimes(r.path("c"), time.Now(), time.Now()))
+		r.start()
+		pass(time.Minute)
+		require.Contains(t, r.standing("versions"), "have gone (1) and others have come (1)")
+	})
+}
+
 func TestAnAbsentFileIsForgottenAfterADay(t *testing.T) {
 	inFolder(t, func(t *testing.T, r *reading) {
 		r.plan.Every = int64(time.Hour)

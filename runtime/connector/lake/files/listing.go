@@ -54,7 +54,7 @@ func (s *source) list(ctx context.Context) (*found, error) {
 			return
 		}
 		s.witnesses.see(object)
-		if t.see(d) || open[d] || len(now.files)+len(waiting) > mostFiles {
+		if t.see(d, object.Name) || open[d] || len(now.files)+len(waiting) > mostFiles {
 			return
 		}
 		if s.local && s.plan.Every > 0 {
@@ -72,9 +72,13 @@ func (s *source) list(ctx context.Context) (*found, error) {
 	if err != nil {
 		return nil, err
 	}
-	t.listed(now.began)
+	gone := t.listed(now.began)
+	if t.listing == 1 {
+		s.warnOfReplacements(gone, len(now.files)+len(waiting))
+	}
 	now.files = append(now.files, s.retryUnreadable(ctx)...)
 	slices.SortFunc(now.files, func(a, b storage.Object) int { return strings.Compare(a.Name, b.Name) })
+	s.warnOfRepeats(now.files)
 	s.waiting, s.unread, s.skipped = waiting, len(now.files), skipped
 	now.busy = now.busy || len(now.files)+len(s.unreadable) > 0
 	if now.busy {

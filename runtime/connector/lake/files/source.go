@@ -24,7 +24,7 @@ const (
 	// longestSave bounds a save, and lastSave the one at the end of the source.
 	longestSave, lastSave = 30 * time.Second, 5 * time.Second
 	// digestBytes is the memory of a finished file.
-	digestBytes = 64
+	digestBytes = 80
 )
 
 // Folders are those within which clients of TYPE FOLDER may read.
@@ -62,6 +62,8 @@ type source struct {
 	unreadable map[digest]unreadableFile
 	pause      time.Duration
 	witnesses  witnesses
+	// repeated has the hashes of the names that have come in a second version.
+	repeated map[uint64]bool
 
 	// outage spaces the tries after failures of the store or of a save, and retry those after failed records.
 	outage, retry connector.Backoff
@@ -88,8 +90,8 @@ func (f Folders) Open(_ context.Context, config connector.SourceConfig) (connect
 	s := &source{
 		Status: connector.NewStatus(config.Ingestor), config: config, plan: plan, local: config.Client.System == "FOLDER",
 		outage: connector.NewBackoff(connector.DefaultRetry), retry: connector.NewBackoff(config.Delivery.Retry),
-		unreadable: map[digest]unreadableFile{},
-		impaired:   listing, // so that the first one reports the source as ready
+		unreadable: map[digest]unreadableFile{}, repeated: map[uint64]bool{},
+		impaired: listing, // so that the first one reports the source as ready
 	}
 	var err error
 	if s.below, err = storage.Locate(config.Client, plan.Location); err != nil {

@@ -42,6 +42,8 @@ type sighting struct {
 	absent int64
 	// listing is the number of the last one that had it.
 	listing uint64
+	// name is the hash of its name; 0 if the file has been absent since the start.
+	name uint64
 }
 
 // openFile is one of which records may have been delivered, and not all are settled.
@@ -139,10 +141,10 @@ func (t *fileTracker) committed() int64 {
 }
 
 // see notes that the present listing has a version, and reports whether it is finished.
-func (t *fileTracker) see(d digest) bool {
+func (t *fileTracker) see(d digest, name string) bool {
 	was, finished := t.finished[d]
 	if finished {
-		t.finished[d] = sighting{listing: t.listing + 1}
+		t.finished[d] = sighting{listing: t.listing + 1, name: xxh3.HashString(name)}
 	}
 	if was.absent != 0 {
 		t.note(d, 0)
@@ -150,20 +152,22 @@ func (t *fileTracker) see(d digest) bool {
 	return finished
 }
 
-// listed ends a listing that is complete. What it lacks is absent.
-func (t *fileTracker) listed(now time.Time) {
+// listed ends a listing that is complete. What it lacks is absent, and gone counts the files that are newly so.
+func (t *fileTracker) listed(now time.Time) (gone int) {
 	t.listing++
 	for d, was := range t.finished {
 		switch {
 		case was.listing == t.listing:
 		case was.absent == 0:
-			t.finished[d] = sighting{absent: now.Unix()}
+			t.finished[d] = sighting{absent: now.Unix(), name: was.name}
+			gone++
 			t.note(d, now.Unix())
 		case now.Sub(time.Unix(was.absent, 0)) >= memory:
 			delete(t.finished, d)
 			t.note(d, forgotten)
 		}
 	}
+	return gone
 }
 
 func (t *fileTracker) note(d digest, absent int64) {
@@ -227,7 +231,7 @@ func (t *fileTracker) settle(records int64) {
 		}
 		t.open, t.changed = t.open[1:], true
 		if !f.lost {
-			t.finished[f.digest] = sighting{}
+			t.finished[f.digest] = sighting{name: xxh3.HashString(f.Name)}
 			t.note(f.digest, 0)
 		}
 	}
