@@ -86,20 +86,8 @@ func TestBodyThatIsSentAgainAfterACrashIsNotLate(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				var progress *watermark.Source
-				start := func(d *disk) *bench {
-					b := d.start()
-					b.host.config.alarm = nil
-					b.host.config.Connectors["ENDPOINT"] = connector.System{OpenSource: func(_ context.Context, c connector.SourceConfig) (connector.Source, error) {
-						progress = c.Progress
-						return b.source, nil
-					}}
-					b.run(dated(alignedMinutes()))
-					time.Sleep(2 * time.Second)
-					return b
-				}
 				d := newDisk(t)
-				b := start(d)
+				b, progress := d.startEndpoint(dated(alignedMinutes()))
 				for _, record := range c.earlier {
 					b.feed(record)
 				}
@@ -111,7 +99,7 @@ func TestBodyThatIsSentAgainAfterACrashIsNotLate(t *testing.T) {
 				d = d.crash()
 				b.host.Close(context.Background())
 
-				b = start(d)
+				b, _ = d.startEndpoint(dated(alignedMinutes()))
 				for _, record := range c.repeated {
 					b.feed(record)
 				}
@@ -120,6 +108,38 @@ func TestBodyThatIsSentAgainAfterACrashIsNotLate(t *testing.T) {
 			})
 		})
 	}
+}
+
+// startEndpoint runs a graph behind a source without a log.
+func (d *disk) startEndpoint(r *revision.ExecutionRevision) (b *bench, progress *watermark.Source) {
+	b = d.start()
+	b.host.config.alarm = nil
+	b.host.config.Connectors["ENDPOINT"] = connector.System{OpenSource: func(_ context.Context, c connector.SourceConfig) (connector.Source, error) {
+		progress = c.Progress
+		return b.source, nil
+	}}
+	b.run(r)
+	time.Sleep(2 * time.Second)
+	return b, progress
+}
+
+// A step upstream has acknowledged the last rows, and brings them to the window only after the crash.
+func TestRowsThatWereStoredUpstreamCloseWindowsAfterACrash(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const past = -40 * 365 * 24 * time.Hour
+		route := revision.Route{Construction: inherit(0, 1), Flush: immediate, OnError: logged}
+		d, r := newDisk(t), before(dated(alignedMinutes()), &revision.Reorderer{MaxTime: int64(time.Second)}, route)
+		b, _ := d.startEndpoint(r)
+		b.feed(event(1, past))
+		time.Sleep(5 * time.Second)
+		b.feed(event(2, past+24*time.Hour))
+		require.Empty(t, b.settle())
+		d = d.crash()
+		b.host.Close(context.Background())
+		b, _ = d.startEndpoint(r)
+		time.Sleep(10 * time.Minute)
+		require.Equal(t, []string{sumText("a", 1), sumText("a", 2)}, b.settle())
+	})
 }
 
 func TestFinishedFilesCloseNoWindowBeforeTheLiveSourceHasBegun(t *testing.T) {

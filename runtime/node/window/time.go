@@ -167,11 +167,11 @@ func (w *Set) Source(name int64) (latest int64, known bool) {
 	return latest, known
 }
 
-// NoteSource raises the time from which a source may resume.
-func (w *Set) NoteSource(name, latest int64) {
-	if w.sources.Note(name, latest) {
-		w.saved.sources = true
-	}
+// NoteSource raises the time from which a source may resume, and reports whether the time has changed.
+func (w *Set) NoteSource(name, latest int64) bool {
+	changed := w.sources.Note(name, latest)
+	w.saved.sources = w.saved.sources || changed
+	return changed
 }
 
 // KeepSources forgets all others.

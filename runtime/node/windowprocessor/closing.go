@@ -87,11 +87,14 @@ func (w *windowed) followSources(from *operator.Upstream) {
 		w.resume(from)
 	}
 	// The rows are saved before their source has confirmed them, so the saved time of a source may lack the last attempts.
+	if w.recovering {
+		w.unconfirmed = w.windows.Latest
+	}
 	if w.unconfirmed != watermark.None && w.trustsRows(from) {
 		for _, source := range from.Sources {
 			source.Resume(w.unconfirmed)
 		}
-		w.unconfirmed = watermark.None
+		w.unconfirmed, w.recovering = watermark.None, false
 	}
 	w.noteSources(from)
 }
@@ -101,9 +104,7 @@ func (w *windowed) resume(from *operator.Upstream) {
 		w.noteSources(w.resumed)
 	}
 	w.resumed, w.unconfirmed, w.heard = from, watermark.None, w.windows.Running
-	if !from.OwnTimes() {
-		w.unconfirmed = w.windows.Latest
-	}
+	w.recovering = !from.OwnTimes() && !w.host.Env().Replayed
 	w.windows.KeepSources(from.Names)
 	for i, source := range from.Sources {
 		latest, known := w.windows.Source(from.Names[i])
@@ -115,7 +116,9 @@ func (w *windowed) resume(from *operator.Upstream) {
 
 func (w *windowed) noteSources(from *operator.Upstream) {
 	for i, source := range from.Sources {
-		w.windows.NoteSource(from.Names[i], source.Confirmed())
+		if w.windows.NoteSource(from.Names[i], source.Confirmed()) {
+			w.recovering = false
+		}
 	}
 }
 

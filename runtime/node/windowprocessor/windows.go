@@ -19,9 +19,11 @@ type windowed struct {
 	windows *window.Set
 	probe   probe
 	resumed *operator.Upstream // whose sources were told how far they had come
-	// unconfirmed is the time of the latest row at that moment, until the sources are told of that time too.
+	// recovering tells that no source has confirmed a later time since, so that arriving rows may have been stored upstream.
+	recovering bool
+	// unconfirmed is the time of the latest row up to the end of that recovery, until the sources are told of that time too.
 	unconfirmed int64
-	// heard is the running time of that moment, or of the last rows since.
+	// heard is the running time at which the sources were resumed, or at which rows came last.
 	heard int64
 	// nextProbe is the domain time of the next barrier of ALIGNED windows. Rows may bring it forward to earliestProbe.
 	nextProbe, earliestProbe int64
