@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -12,6 +13,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/watermark"
 )
 
 // The rows wait for the flush of an emitter across the end of their window, and are refused by its sink then.
@@ -125,6 +127,24 @@ func TestRowWithoutItsErrorRecordIsCountedAsLost(t *testing.T) {
 				require.Contains(t, fmt.Sprint(b.host.Troubles("shop")), "has lost 1 row(s) whose dead letter could not be built")
 				time.Sleep(recentGap)
 				require.Empty(t, b.host.Troubles("shop"))
+			})
+		})
+	}
+}
+
+// The time of an error record says nothing about how far its source has come.
+func TestErrorRecordsBeforeTheFirstRowDoNotMoveTheSource(t *testing.T) {
+	for _, pause := range []time.Duration{time.Second, 30 * time.Second} {
+		t.Run(pause.String(), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				b, progress := newDisk(t).startEndpoint(countingFailures())
+				for range 90 * time.Second / pause {
+					b.feed("{")
+					time.Sleep(pause)
+				}
+				require.Len(t, b.settle(), 1, "the first minute is over")
+				latest, _ := progress.Latest()
+				require.EqualValues(t, watermark.None, latest)
 			})
 		})
 	}

@@ -3,6 +3,7 @@ package windowprocessor
 import (
 	"context"
 	"math"
+	"slices"
 	"time"
 
 	"nervix/generated/message"
@@ -104,7 +105,7 @@ func (w *windowed) resume(from *operator.Upstream) {
 		w.noteSources(w.resumed)
 	}
 	w.resumed, w.unconfirmed, w.heard = from, watermark.None, w.windows.Running
-	w.recovering = !from.OwnTimes() && !w.host.Env().Replayed
+	w.recovering = w.windows.Latest != watermark.None && !from.OwnTimes() && !w.host.Env().Replayed
 	w.windows.KeepSources(from.Names)
 	for i, source := range from.Sources {
 		latest, known := w.windows.Source(from.Names[i])
@@ -154,13 +155,23 @@ func (w *windowed) accept(p probe) {
 	}
 }
 
+// noteMarks follows the arrival of rows. Rows without a time of their own, such as error records, tell nothing about
+// how far a source has come, and a repeat of them is never late.
+func (w *windowed) noteMarks(from *operator.Upstream, marks []int64) {
+	w.recovering = w.recovering && !from.Undated && !slices.Contains(marks, watermark.Undated)
+	dated := func(mark int64) bool { return mark != watermark.Undated }
+	if !from.Undated && (marks == nil || slices.ContainsFunc(marks, dated)) {
+		w.heard = w.windows.Running
+	}
+}
+
 // noteRows brings the next barrier forward. beyond tells that the rows may have ended a window.
 func (w *windowed) noteRows(now int64, beyond bool) {
 	soon := w.earliestProbe
 	if !beyond {
 		soon = max(soon, clock.Add(now, w.host.DomainTime(operator.UsualProbe)))
 	}
-	w.lastRows, w.heard, w.nextProbe = now, w.windows.Running, min(w.nextProbe, soon)
+	w.lastRows, w.nextProbe = now, min(w.nextProbe, soon)
 }
 
 // planProbe times the next barrier for when an idle source reaches the end of the next window.

@@ -72,6 +72,7 @@ func (w *windowed) Process(ctx context.Context, r *operator.Rows) {
 		Arguments: result.Columns, Selection: r.Frame.Selection, Count: r.Count(), Branches: r.Keys, Times: r.Low, Marks: r.Marks, Pin: w.writeAhead.Taking(),
 		Undated: from.Undated,
 	}, r.Frame.Now)
+	w.noteMarks(from, r.Marks)
 	w.noteRows(r.Frame.Now, beyond)
 	if w.windows.Late > late {
 		w.lateRows.Add(float64(w.windows.Late - late))
