@@ -109,7 +109,7 @@ type Domain struct {
 	Rewinds      []Rewind   `json:"rewinds,omitempty"`
 	Places       []Place    `json:"places,omitempty"`
 	Groups       []Group    `json:"consumer_groups,omitempty"`
-	// Unsent counts the rows that waited for a sink or a consumer at the cut, and that the archive lacks.
+	// Unsent counts the rows that waited for a sink, a lookup or a consumer at the cut, and that the archive lacks.
 	Unsent uint64 `json:"unsent,omitempty"`
 	// Text is record.Domain.Text. Like the definitions, it holds CONFIG values.
 	Text string `json:"text,omitempty"`

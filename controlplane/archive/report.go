@@ -51,7 +51,7 @@ type Pause struct {
 	Rejected uint64 `json:"rejected"`
 	// Waiting counts the rows in REQUIRED WAIT, which are in no state.
 	Waiting uint64 `json:"waiting"`
-	// Unsent counts the rows that waited for a sink or a consumer, and are neither in a state nor with their source.
+	// Unsent counts the rows that waited for a sink, a lookup or a consumer, and are neither in a state nor with their source.
 	Unsent uint64 `json:"unsent,omitempty"`
 }
 
@@ -137,7 +137,7 @@ func (a *Archive) Describe() (*Report, []string) {
 
 // UnsentRows returns the sentence by which reports name the rows that the archive lacks.
 func (d *Domain) UnsentRows() string {
-	return fmt.Sprintf("%d rows of domain '%s' waited for a sink or a consumer, and are not in the archive; no source delivers them again", d.Unsent, d.Cut.Domain)
+	return fmt.Sprintf("%d rows of domain '%s' waited for a sink, a lookup or a consumer, and are not in the archive; no source delivers them again", d.Unsent, d.Cut.Domain)
 }
 
 // String tells where the group stood.

@@ -22,6 +22,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
+	"nervix/runtime/pause"
 )
 
 // Keys with answers of their own. Any other below bulky gets ten times itself.
@@ -315,7 +316,7 @@ func TestLookupDividesLargeAnswers(t *testing.T) {
 	})
 }
 
-// Every kind of drain fails the rows of a system that fails, and waits for one that is slow.
+// A drain that ends the lookup fails the rows of a system that fails, and waits for one that is slow.
 func TestLookupGivesWayToDrains(t *testing.T) {
 	drains := map[string]func(*bench){
 		"stop": func(b *bench) {
@@ -325,6 +326,9 @@ func TestLookupGivesWayToDrains(t *testing.T) {
 			release, err := b.engage(b.t.Context(), nil, true)
 			require.NoError(b.t, err)
 			release()
+		},
+		"pause of the join": func(b *bench) {
+			require.NoError(b.t, b.engageScope(pause.Scope{Relays: []string{"in"}, Entities: []string{"JOIN asking"}}))
 		},
 		"change": func(b *bench) {
 			outcome, err := b.apply(b.lookingUp(time.Minute), &revision.EntitySwap{Changed: []revision.Identity{asking}, GateRelays: []string{"in"}})
@@ -358,6 +362,47 @@ func TestLookupGivesWayToDrains(t *testing.T) {
 						b.requireOutcome(attempt, ack.ErrStopped)
 					}
 					b.requireStored(10)
+				})
+			})
+		}
+	}
+}
+
+var onlyPause = pause.Identity{Node: "bench", Number: 1}
+
+func (b *bench) engageScope(scope pause.Scope) error {
+	scope.Domain = "shop"
+	return b.host.Engage(b.t.Context(), pause.Alone, onlyPause, scope, time.Hour)
+}
+
+func TestLookupKeepsItsRowsThroughBackupsAndMoves(t *testing.T) {
+	for name, scope := range map[string]pause.Scope{
+		"backup":          {Purpose: pause.Cut, Whole: true},
+		"move":            {Purpose: pause.Handoff, Relays: []string{"in"}, Entities: []string{"JOIN asking"}},
+		"change upstream": {Relays: []string{"in"}, Entities: []string{"INGESTOR source"}},
+	} {
+		for mode, unsent := range map[revision.AckMode]uint64{revision.AckModeNoAck: 4, revision.AckModeParallel: 0} {
+			t.Run(fmt.Sprint(name, " ", mode), func(t *testing.T) {
+				withOracle(t, func(t *testing.T, b *bench, o *oracle) {
+					r := b.lookingUp(0)
+					r.Nodes[0].Plan.(*revision.Ingestor).Delivery.Mode, o.fault = mode, errDown
+					b.run(r)
+					b.ask(1, 2)
+					b.ask(3)
+					b.ask(4)
+					err := b.engageScope(scope)
+					o.set(func() { o.fault = nil })
+					time.Sleep(time.Minute)
+					if scope.Whole {
+						require.NoError(t, err)
+						report, err := b.host.Cut(t.Context(), "shop", nil)
+						require.NoError(t, err)
+						require.Equal(t, unsent, report.Unsent, "the rows stay aside until the pause ends")
+					} else {
+						require.ErrorContains(t, err, "join 'asking': waiting for answers")
+					}
+					require.NoError(t, b.host.Release(t.Context(), onlyPause))
+					b.requireStored(10, 20, 30, 40)
 				})
 			})
 		}

@@ -8,6 +8,7 @@ import (
 	"nervix/generated/message"
 	"nervix/runtime/clock"
 	"nervix/runtime/node/emit"
+	"nervix/runtime/node/operator"
 	"nervix/runtime/pause"
 	"nervix/runtime/store/nodestate"
 )
@@ -34,6 +35,8 @@ func (h *Host) Cut(ctx context.Context, domain string, places []nodestate.Place)
 				}
 				report.Unsent += uint64(unsent)
 			}
+			join, _ := step.task.Standing()
+			report.Unsent += uint64(join.Unsent)
 			for _, wait := range step.task.StateWaits() {
 				report.Waiting += uint64(wait.Rows())
 			}
@@ -50,7 +53,7 @@ const (
 	stuckPatience = 10 * time.Second
 )
 
-// pauseForCut is pauseAll, in which the emitters that are stuck set their rows aside. The shares of those rows stay open,
+// pauseForCut is pauseAll, in which the emitters and lookups that are stuck set their rows aside. The shares of those rows stay open,
 // so each is still among the stored results of a step, or lies behind the offsets of its source.
 func (d *Domain) pauseForCut(ctx context.Context, barrier pause.Barrier) (resume func(), err error) {
 	var emitters []*emit.Emitter
@@ -62,6 +65,7 @@ func (d *Domain) pauseForCut(ctx context.Context, barrier pause.Barrier) (resume
 			watchers.Go(func() { divertOnceStuck(draining, step.emitter) })
 		}
 	}
+	askAgain := during(d.snapshot.Load().Tasks, operator.Diverting)
 	proceed, err := d.pauseAll(ctx, barrier)
 	drained()
 	watchers.Wait()
@@ -69,6 +73,7 @@ func (d *Domain) pauseForCut(ctx context.Context, barrier pause.Barrier) (resume
 		for _, emitter := range emitters {
 			emitter.Divert(false)
 		}
+		askAgain()
 		proceed()
 	}, err
 }

@@ -18,7 +18,7 @@ type outstanding struct {
 	processors      int // rows in the other steps and their routes
 	emitterBuffers  int // rows in the buffers of emitters
 	acknowledgement int // groups of source records without an outcome
-	// publishing tells what busy emitters do, as ", emitter 'out': publishing".
+	// publishing tells what busy emitters and lookups do, as ", emitter 'out': publishing".
 	publishing strings.Builder
 }
 
@@ -49,6 +49,11 @@ func (d *Domain) outstanding() *outstanding {
 		identity := d.revision.Nodes[i].Identity
 		if emitter := d.steps[identity].emitter; emitter != nil && !emitter.Task.Idle() {
 			fmt.Fprintf(&o.publishing, ", emitter '%s': %s", identity.Name, publishing(emitter))
+		}
+		if found := d.steps[identity]; found.task != nil {
+			if join, _ := found.task.Standing(); join.Lookup != nil && join.Waiting > 0 {
+				fmt.Fprintf(&o.publishing, ", join '%s': waiting for answers", identity.Name)
+			}
 		}
 	}
 	return o

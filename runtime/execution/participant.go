@@ -63,6 +63,7 @@ func (h *Host) pause(ctx context.Context, barrier pause.Barrier, d *Domain, scop
 	drain, cancel := context.WithTimeout(ctx, h.DrainLimit(scope))
 	defer cancel()
 	d.settle(drain)
+	defer d.snapshot.Load().abandonLookups(scope)()
 	switch {
 	case scope.Reset != "":
 		return func() {}, d.tryReset(drain, scope)

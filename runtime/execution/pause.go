@@ -30,6 +30,17 @@ func (d *Domain) pauseAll(ctx context.Context, barrier pause.Barrier) (resume fu
 	}, ctx.Err()
 }
 
+// abandonLookups lets the drain of a change fail the rows of the lookups that the change replaces. Otherwise no change could
+// repair a lookup whose system is down for good.
+func (s *Snapshot) abandonLookups(scope pause.Scope) (end func()) {
+	return during(s.tasks(func(f flow) bool {
+		if scope.Whole {
+			return scope.Purpose != pause.Cut
+		}
+		return scope.Purpose != pause.Handoff && slices.Contains(scope.Entities, f.identity.Kind.String()+" "+partition.Declared(f.identity.Name))
+	}), operator.Abandoning)
+}
+
 // entityPause is a set of gates that stay closed until end.
 type entityPause struct {
 	relays []string

@@ -136,7 +136,10 @@ func (d *Domain) swap(ctx context.Context, barrier pause.Barrier, desired *revis
 	if len(moved) > 0 {
 		scope.Purpose = pause.Handoff
 	}
+	// The change is committed, so waiting for a lookup would only lead to a rebuild, which fails the same rows.
+	keep := during(d.snapshot.Load().Tasks, operator.Abandoning)
 	resume, err := d.pause(drain, barrier, scope)
+	keep()
 	defer resume()
 	if err != nil {
 		return err

@@ -61,7 +61,7 @@ func (k *link) trial(ctx context.Context, now int64) {
 	if k.nextTrial > now {
 		return
 	}
-	ctx, _, end := k.untilDrained(ctx, 0)
+	ctx, _, end := k.untilDrained(ctx, operator.Emptying, 0)
 	defer end()
 	if err := k.try(ctx, nil, nil, nil); err != nil && ctx.Err() != nil {
 		k.planTrial(patience)
@@ -80,7 +80,7 @@ func (k *link) ask(ctx context.Context, keys []arrow.Array, rows []int32, answer
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	if k.failing() && k.host.In(operator.Emptying) && time.Since(k.gaveUp) < patience {
+	if k.failing() && k.host.In(operator.Emptying) && k.host.In(operator.Abandoning) && time.Since(k.gaveUp) < patience {
 		return context.Canceled // the batches that were queued behind must not each wait anew
 	}
 	k.open = append(k.open[:0], rows...)
@@ -92,7 +92,7 @@ func (k *link) ask(ctx context.Context, keys []arrow.Array, rows []int32, answer
 	}
 	k.host.FlushRoutes(ctx)
 	k.host.Measure()
-	ctx, drains, end := k.untilDrained(ctx, patience)
+	ctx, drains, end := k.untilDrained(ctx, operator.Abandoning|operator.Diverting, patience)
 	defer end()
 	for {
 		working := k.host.Watch().Begin(message.OccupationSink)
@@ -173,8 +173,9 @@ func (k *link) note(err error, waiting int) (delay time.Duration) {
 	return delay
 }
 
-// untilDrained returns a context that ends when a drain has waited for a time, and what is signalled when a drain begins.
-func (k *link) untilDrained(ctx context.Context, wait time.Duration) (_ context.Context, drains <-chan struct{}, end func()) {
+// untilDrained returns a context that ends when a drain in any of the modes has waited for a time, and what
+// is signalled when a drain begins.
+func (k *link) untilDrained(ctx context.Context, modes operator.Mode, wait time.Duration) (_ context.Context, drains <-chan struct{}, end func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	began := make(chan struct{}, 1)
 	var watching sync.WaitGroup
@@ -188,7 +189,7 @@ func (k *link) untilDrained(ctx context.Context, wait time.Duration) (_ context.
 			if waited == 0 && len(began) == 0 {
 				began <- struct{}{}
 			}
-			if waited += lookPause; waited > wait {
+			if waited += lookPause; waited > wait && k.host.In(modes) {
 				return
 			}
 		}

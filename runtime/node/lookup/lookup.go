@@ -2,6 +2,7 @@ package lookup
 
 import (
 	"context"
+	"errors"
 	"math"
 	"slices"
 
@@ -47,6 +48,8 @@ type Lookup struct {
 	gathered int
 	// asking are the batches that have left the buffer, and not the join.
 	asking []*batch.Batch
+	// aside tells that those batches wait for the end of operator.Diverting.
+	aside bool
 	// chunk bounds the rows whose answers fit into the memory together.
 	chunk connector.Chunk
 	round round
@@ -77,7 +80,8 @@ func (l *Lookup) Start() {
 
 // Stop implements operator.Hooks.
 func (l *Lookup) Stop(err error) {
-	l.host.GiveUpAll(l.buffer.TakeAll(), err)
+	l.host.GiveUpAll(append(l.asking, l.buffer.TakeAll()...), err)
+	l.asking = nil
 	l.link.close()
 	l.account.Close()
 	l.cache = nil
@@ -110,6 +114,9 @@ func (l *Lookup) Deadline() (int64, bool) {
 	if l.buffer.Rows() > 0 {
 		return math.MinInt64, true
 	}
+	if l.aside {
+		return math.MinInt64, !l.diverted()
+	}
 	due := min(l.link.nextTrial, l.cache.nextSweep())
 	return due, due != never && !l.host.Env().Replayed
 }
@@ -118,6 +125,8 @@ func (l *Lookup) Deadline() (int64, bool) {
 func (l *Lookup) Tick(ctx context.Context, now int64) (more bool) {
 	l.gathered++
 	switch rows := l.buffer.Rows(); {
+	case l.aside:
+		l.Flush(ctx)
 	case rows == 0:
 		l.cache.expire(now)
 		l.showCache()
@@ -137,13 +146,28 @@ func (l *Lookup) Flush(ctx context.Context) {
 		l.host.Internal(err, 0) // the rows have been failed
 		return
 	}
-	for l.asking, l.gathered = merged, 0; len(l.asking) > 0; {
+	l.asking, l.gathered = append(l.asking, merged...), 0
+	if l.aside && l.diverted() {
+		l.setAside(merged)
+		return
+	}
+	l.aside = false
+	l.counts.unsent.Store(0)
+	l.counts.waiting.Store(0)
+	for len(l.asking) > 0 {
 		b := l.asking[0]
 		rows := l.chunk.Of(b.Rows)
 		right, err := l.answer(ctx, b.Columns[:len(l.plan.KeyTypes)], rows)
 		if err == errNoRoom {
 			l.chunk.Failed(rows)
 			continue
+		}
+		if errors.Is(err, context.Canceled) && ctx.Err() == nil && !l.host.In(operator.Abandoning) {
+			if l.diverted() {
+				l.setAside(l.asking)
+				return
+			}
+			continue // the drain has ended meanwhile
 		}
 		first, rest := b.Cut(rows)
 		if l.asking[0] = rest; rest == nil {
@@ -160,12 +184,28 @@ func (l *Lookup) Flush(ctx context.Context) {
 	l.round.answers.Reset(0)
 }
 
+func (l *Lookup) diverted() bool {
+	return l.host.In(operator.Diverting) && !l.host.In(operator.Abandoning)
+}
+
+// setAside counts batches that stay in asking, with their shares open.
+func (l *Lookup) setAside(batches []*batch.Batch) {
+	l.aside = true
+	for _, b := range batches {
+		l.counts.waiting.Add(int64(b.Rows))
+		l.counts.unsent.Add(int64(b.Acks.Unawaited(b.Rows)))
+	}
+}
+
 // Drop implements operator.Hooks.
 func (l *Lookup) Drop(keys []*branch.Key) { l.host.GiveUpAll(l.buffer.Drop(keys), ack.ErrEvicted) }
 
 // Held implements operator.Hooks.
 func (l *Lookup) Held() int {
 	rows := l.buffer.Rows()
+	if l.aside && l.diverted() {
+		return rows
+	}
 	for _, b := range l.asking {
 		rows += b.Rows
 	}
@@ -187,8 +227,11 @@ func (l *Lookup) Pace() operator.Pace { return operator.ByBatch }
 // Buffer implements operator.Buffering.
 func (l *Lookup) Buffer() *flush.Buffer { return l.buffer }
 
-// Fence implements operator.Buffering. No barrier moves while the join asks, so the buffer tells all.
-func (l *Lookup) Fence() func() bool { return l.buffer.Fence() }
+// Fence implements operator.Buffering. No barrier moves while the join asks, so rows are either in the buffer or aside.
+func (l *Lookup) Fence() func() bool {
+	left := l.buffer.Fence()
+	return func() bool { return left() && !l.aside }
+}
 
 func (l *Lookup) addBranch(r *operator.Rows) {
 	if l.keySchema != nil {

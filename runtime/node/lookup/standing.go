@@ -14,8 +14,8 @@ import (
 
 // counts are what a lookup shows.
 type counts struct {
-	asked, hits, missing           count
-	waiting, cacheKeys, cacheBytes atomic.Int64
+	asked, hits, missing                   count
+	waiting, unsent, cacheKeys, cacheBytes atomic.Int64
 }
 
 // count is one of this task, and the series that the partitions of its step share.
@@ -48,7 +48,7 @@ func (l *Lookup) Standing() operator.JoinStanding {
 	c := &l.counts
 	return operator.JoinStanding{
 		Missing: c.missing.own.Load(), Waiting: c.waiting.Load(), Times: [2]int64{watermark.None, watermark.None}, CaughtUp: watermark.None,
-		Readiness: l.link.status.Load(), Lookup: &message.LookupReading{
+		Unsent: c.unsent.Load(), Readiness: l.link.status.Load(), Lookup: &message.LookupReading{
 			Asked: uint64(c.asked.own.Load()), Hits: uint64(c.hits.own.Load()), CacheKeys: uint64(c.cacheKeys.Load()), CacheBytes: uint64(c.cacheBytes.Load()),
 		},
 	}

@@ -19,11 +19,15 @@ const (
 	Draining
 	// Ending cuts the operation of a guest short that takes far more fuel than its earlier ones.
 	Ending
+	// Abandoning lets a drain fail the rows that wait for a lookup whose system is down.
+	Abandoning
+	// Diverting makes such a lookup set its rows aside, so that a drain does not wait for them.
+	Diverting
 
 	// Paused is a task that does nothing of its own accord.
 	Paused = Suspended | Frozen | Retaining
 	// Stopping is a task whose domain has begun to end.
-	Stopping = Suspended | Unblocking | Ending
+	Stopping = Suspended | Unblocking | Ending | Abandoning
 	// Emptying has the modes that show a drain which waits for the task.
 	Emptying = Unblocking | Retaining | Draining
 )

@@ -24,4 +24,6 @@ type JoinStanding struct {
 	// Lookup is nil unless the join asks another system. Readiness is nil until the join has tried to reach that system.
 	Lookup    *message.LookupReading
 	Readiness *Readiness
+	// Unsent counts the rows that a lookup has set aside, and that no source or state would deliver again.
+	Unsent int64
 }
