@@ -51,6 +51,8 @@ type Config struct {
 	Archives func(context.Context, Leader, *record.Execution) (record.Outcome, error)
 	// Retained counts the rows in the state of each part of a domain. Default: none are known.
 	Retained func(ctx context.Context, domain string) func(model.Key) int
+	// Unready tells why each step of a domain has no working connection. Default: no reason is known.
+	Unready func(ctx context.Context, domain string) func(model.Key) error
 	// Writable fails while the store takes no changes. New commands are refused with its error; admitted
 	// ones go on. Default: never.
 	Writable func() error

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/registry"
@@ -163,7 +164,31 @@ func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
 	if cause != nil {
 		return false, cmp.Or(r.stopped(ctx, machine.EngagementEventTimedOut), cause)
 	}
+	r.notes = append(r.notes, r.idleCaptures(ctx)...)
 	return false, r.stopped(ctx, machine.EngagementEventConfirmed)
+}
+
+// idleCaptures returns the notes that name the ingestors of PostgreSQL which the step has started, and which do not read yet.
+// The database keeps no changes for an ingestor until its slot exists.
+func (r *stepRun) idleCaptures(ctx context.Context) (notes []string) {
+	d, err := r.service.View().Domain(r.domain)
+	if err != nil || !d.Running() || r.service.config.Unready == nil {
+		return nil
+	}
+	var unready func(model.Key) error
+	started := slices.Concat(r.step.Impact.Activated, r.step.Impact.Rebuilt)
+	for _, m := range d.Schedule.Models {
+		if _, captures := registry.SourceOf(m).(*model.PostgresSource); !captures || !slices.Contains(started, m.ModelKey()) {
+			continue
+		}
+		if unready == nil {
+			unready = r.service.config.Unready(ctx, r.domain)
+		}
+		if cause := unready(m.ModelKey()); cause != nil {
+			notes = append(notes, fmt.Sprintf("warning: ingestor '%s' has not begun to capture changes: %v", m.ModelKey().Name, cause))
+		}
+	}
+	return notes
 }
 
 // emptied returns the notes that name the relays whose rows a START ends. They can be counted only before it is recorded.

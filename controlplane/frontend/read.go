@@ -245,6 +245,21 @@ func (s *Server) Retained(ctx context.Context, domain string) func(model.Key) in
 	}
 }
 
+// Unready tells why each step of a domain has no working connection, on all nodes that answer.
+func (s *Server) Unready(ctx context.Context, domain string) func(model.Key) error {
+	subject, err := s.subject(ctx, domain)
+	if err != nil {
+		return func(model.Key) error { return nil }
+	}
+	subject.Elsewhere = s.survey(ctx, domain)
+	return func(key model.Key) error {
+		if all, _ := subject.Inspect(planner.Identity(key)); all.Readiness != nil {
+			return all.Readiness.Err
+		}
+		return nil
+	}
+}
+
 // describeTransaction answers DESCRIBE TRANSACTION, beside the session's transaction or not.
 func (c *conversation) describeTransaction(ctx context.Context, s *statement.DescribeTransaction) (wire.Result, error) {
 	inspection, err := c.server.Commands.Inspect(ctx, c.caller(), s.Transaction, s.Operation)

@@ -343,5 +343,12 @@ func (s *session) create(ctx context.Context, conn *pgconn.PgConn) (uint64, erro
 	if err != nil {
 		return 0, err
 	}
+	select {
+	case <-s.Ready(): // whoever has started the ingestor may have written rows since
+		if s.plan.WithoutSnapshot {
+			s.config.Notices.Gap(0, "slot '"+s.plan.Slot+"' was made only after the ingestor had started; the changes in between are missing")
+		}
+	default:
+	}
 	return lsn(row[1]), nil
 }

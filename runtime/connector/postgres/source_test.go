@@ -23,6 +23,7 @@ func TestCaptureReadsRows(t *testing.T) {
 	t.Parallel()
 	cases{
 		"operations and metadata":                     (*rig).operations,
+		"a slot that comes late is a gap":             (*rig).lateSlot,
 		"whole old rows":                              (*rig).wholeOldRows,
 		"offsets ascend in the order of commits":      (*rig).orderOfCommits,
 		"types are the same from both":                (*rig).types,
@@ -59,6 +60,18 @@ func (r *rig) operations() {
 	require.Equal(r.t, fmt.Sprint("complete, from offset ", first), r.shows("snapshot"))
 	require.Len(r.t, r.heard.Gaps(), 1)
 	require.Contains(r.t, r.heard.Gaps()[0].Text, "was truncated")
+}
+
+func (r *rig) lateSlot() {
+	r.plan.WithoutSnapshot = true
+	exec := r.connect()
+	require.NoError(r.t, exec("BEGIN; SELECT pg_current_xact_id()"))
+	r.start()
+	r.fill(1)
+	require.NoError(r.t, exec("COMMIT"))
+	r.expect()
+	require.Len(r.t, r.heard.Gaps(), 1)
+	require.Contains(r.t, r.heard.Gaps()[0].Text, "the changes in between are missing")
 }
 
 func (r *rig) wholeOldRows() {

@@ -2,7 +2,7 @@
 // them through the real terminal client and over HTTP, and assert what a user sees. They read like
 // documentation. testdata/control shows the control plane, testdata/flow the flow of data,
 // testdata/disk what happens when the store is in trouble, testdata/jobs whole jobs in the short form,
-// testdata/lookups joins that ask real servers.
+// testdata/lookups joins and ingestors that ask real servers.
 //
 // The files cluster*_test.go run several nodes through startCluster and package localcluster. -cluster-kills lengthens
 // their crash test. -timed-commands and -timed-failovers turn their measurements on. Elections, timeouts and handoffs
