@@ -172,14 +172,8 @@ func (p *Plan) planRewinds(ingestors []model.Key) error {
 			return err
 		}
 		p.Transaction = append(p.Transaction, rewind)
-		var names []string
-		for _, step := range planner.Recounted(p.Present.graph, p.target, key) {
-			names = append(names, step.Kind.Text()+" "+step.Name)
-		}
 		change := document.Change{Action: document.ActionRewind, Kind: key.Kind.Text(), Name: key.Name}
-		if names != nil {
-			change.Note = "its rows count again in " + strings.Join(names, ", ")
-		}
+		noteSteps(&change, countsAgain, planner.Recounted(p.Present.graph, p.target, key))
 		p.show(change)
 	}
 	return nil

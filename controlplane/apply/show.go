@@ -59,8 +59,31 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result, rewound ..
 			d.Changes[at].Note = statename.EmptyTable
 		}
 	}
+	for _, key := range slices.Concat(change.Created, change.Changed) {
+		if steps := planner.RecountedByChange(base, target, key); len(steps) > 0 {
+			noteSteps(&d.Changes[p.changeAt(key)], countsAgain, steps)
+		}
+	}
 	if p.Present.running {
 		p.assessEmitters(target)
+	}
+}
+
+const countsAgain = "its rows count again in"
+
+// note puts a remark before those that a change has, which may end with a statement to copy.
+func note(change *document.Change, remark string) {
+	change.Note = strings.TrimSuffix(remark+"; "+change.Note, "; ")
+}
+
+// noteSteps is note for a remark that ends with some steps, if there are any.
+func noteSteps(change *document.Change, remark string, steps []model.Key) {
+	var names []string
+	for _, step := range steps {
+		names = append(names, step.Kind.Text()+" "+step.Name)
+	}
+	if names != nil {
+		note(change, remark+" "+strings.Join(names, ", "))
 	}
 }
 

@@ -2,6 +2,7 @@ package apply
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -88,5 +89,43 @@ func TestWhichAggregatesStartAnew(t *testing.T) {
 		}
 		require.Empty(t, p.Difference.Discards, c)
 		require.Equal(t, c.want, found, c)
+	}
+}
+
+// notesOf returns the notes of the plan from one graph to another.
+func notesOf(t *testing.T, before, after string, rewinds ...string) (notes string) {
+	const clients = `CREATE DOMAIN d; CREATE CLIENT db TYPE POSTGRES CONFIG {'addr' = 'postgres://u@h/d'};
+CREATE CLIENT disk TYPE FOLDER CONFIG {'path' = '/lake'}; CREATE CLIENT newest TYPE KAFKA CONFIG {'bootstrap.servers' = 'h:1'};
+CREATE CLIENT oldest TYPE KAFKA CONFIG {'bootstrap.servers' = 'h:1', 'auto.offset.reset' = 'earliest'};`
+	present := planOf(t, clients+before, nil)
+	f, err := Read(clients+after, "d", nil)
+	require.NoError(t, err)
+	f.Rewinds = rewinds
+	p, err := NewPlan(f, &Domain{creation: f.creation, graph: present.target})
+	require.NoError(t, err)
+	for _, change := range p.Difference.Changes {
+		notes += change.Note + "\n"
+	}
+	return notes
+}
+
+func TestAChangeThatReadsAgainNamesTheTotals(t *testing.T) {
+	const graph = "CREATE INGESTOR %s DECODE JSON (id I64) INTO r; CREATE WINDOW PROCESSOR w FROM r WIDTH ALL EMIT EACH 1s INTO totals SET n = count(*);"
+	for _, c := range []struct {
+		ingestor, before, after string
+		again                   bool
+	}{
+		{"i FROM POSTGRES db PUBLICATION p SLOT %s", "a", "b", true},
+		{"%s FROM FILES ON FOLDER disk LOCATION 'a'", "i", "j", true},
+		{"i FROM FILES ON FOLDER disk LOCATION '%s'", "a/b", "a", true},
+		{"i FROM FILES ON FOLDER disk LOCATION '%s'", "ab", "a", false},
+		{"%s FROM KAFKA oldest TOPIC t OFFSET BY DOMAIN", "i", "j", true},
+		{"%s FROM KAFKA newest TOPIC t OFFSET BY DOMAIN", "i", "j", false},
+		{"%s FROM KAFKA oldest TOPIC t OFFSET BY CONSUMER GROUP g", "i", "j", false},
+		{"i FROM KAFKA oldest TOPIC t OFFSET BY CONSUMER GROUP %s", "g", "h", true},
+	} {
+		text := fmt.Sprintf(graph, c.ingestor)
+		notes := notesOf(t, fmt.Sprintf(text, c.before), fmt.Sprintf(text, c.after))
+		require.Equal(t, c.again, strings.Contains(notes, "its rows count again in window processor w"), c)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
 	"nervix/generated/model"
 	"nervix/generated/record"
@@ -48,4 +49,29 @@ func Recounted(before, graph *registry.Graph, ingestor model.Key) []model.Key {
 	})
 	slices.SortFunc(keys, registry.CompareKeys)
 	return keys
+}
+
+// RecountedByChange is Recounted for an ingestor that reads rows again without a rewind, because it has a new name or
+// has lost its place. It is empty for any other model.
+func RecountedByChange(before, graph *registry.Graph, key model.Key) []model.Key {
+	next, exists := graph.Find(key)
+	if !exists || key.Kind != model.KindIngestor {
+		return nil
+	}
+	var formers []model.Model
+	if former, existed := before.Find(key); existed {
+		formers = append(formers, former)
+	} else {
+		formers = before.Models()
+	}
+	var counted []model.Key
+	for _, former := range formers {
+		if quiesce.Rereads(graph, former, next) {
+			counted = append(counted, before.Downstream(former.ModelKey())...)
+		}
+	}
+	if counted == nil {
+		return nil
+	}
+	return slices.DeleteFunc(Recounted(before, graph, key), func(step model.Key) bool { return !slices.Contains(counted, step) })
 }

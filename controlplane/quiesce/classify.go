@@ -1,9 +1,12 @@
 package quiesce
 
 import (
+	"path"
 	"slices"
+	"strings"
 
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/contract"
 	"nervix/generated/model"
 	"nervix/runtime/connector"
 	"nervix/runtime/partition"
@@ -194,6 +197,60 @@ func EndsOffsets(before, after model.Model) bool {
 	}
 	return false
 }
+
+// Rereads reports whether an ingestor of a graph begins with records that a former ingestor has read, which may have the same name.
+func Rereads(graph *registry.Graph, former, next model.Model) bool {
+	same := former.ModelKey() == next.ModelKey()
+	anew := !same || EndsOffsets(former, next)
+	switch to := registry.SourceOf(next).(type) {
+	case *model.PostgresSource:
+		from, is := registry.SourceOf(former).(*model.PostgresSource)
+		related := is && (same || from.Client == to.Client && (from.Publication == to.Publication || from.Slot == to.Slot))
+		return related && !to.WithoutSnapshot && (anew || from.Publication != to.Publication)
+	case *model.FileSource:
+		from, is := registry.SourceOf(former).(*model.FileSource)
+		return is && anew && (same || from.Client == to.Client) && shareFiles(from, to)
+	case *model.KafkaSource:
+		from, is := registry.SourceOf(former).(*model.KafkaSource)
+		if is && from.ConsumerGroup != nil && to.ConsumerGroup != nil {
+			anew = *from.ConsumerGroup != *to.ConsumerGroup
+		}
+		return is && anew && (same || from.Client == to.Client) && shareTopic(from, to) && beginsAtOldest(graph, to)
+	case *model.JetStreamSource:
+		from, is := registry.SourceOf(former).(*model.JetStreamSource)
+		return is && from.Client == to.Client && from.Stream == to.Stream && from.Consumer != to.Consumer && (same || shareFilter(from.Subject, to.Subject))
+	case *model.RedisStreamSource:
+		from, is := registry.SourceOf(former).(*model.RedisStreamSource)
+		return is && from.Client == to.Client && from.Stream == to.Stream && from.Group != to.Group
+	case *model.EndpointSource, *model.NatsSource, *model.PrometheusSource, *model.PulsarSource, *model.RabbitMQSource, *model.SQSSource,
+		*model.RedisSource, *model.MQTTSource, *model.ZeroMQSource, *model.WebsocketsSource, *model.SyslogSource, *model.ClientSource,
+		*model.HTTPSource:
+		// These have no history, or only the other system knows where they begin.
+	}
+	return false
+}
+
+func beginsAtOldest(graph *registry.Graph, source *model.KafkaSource) bool {
+	found, _ := graph.Find(model.Key{Kind: model.KindClient, Name: source.Client})
+	client, is := found.(*model.Client)
+	if !is {
+		return false
+	}
+	reset, _ := contract.Setting(client, "auto.offset.reset")
+	return slices.Contains([]string{"earliest", "smallest", "beginning"}, strings.ToLower(reset))
+}
+
+// shareFiles reports whether one location lies within the other.
+func shareFiles(a, b *model.FileSource) bool {
+	folder := func(s *model.FileSource) string { return strings.TrimSuffix(path.Clean("/"+s.Location), "/") + "/" }
+	if folder(a) == folder(b) {
+		return shareFilter(a.Match, b.Match)
+	}
+	return strings.HasPrefix(folder(a), folder(b)) || strings.HasPrefix(folder(b), folder(a))
+}
+
+// shareFilter takes different filters for a way to divide the records.
+func shareFilter(a, b *string) bool { return a == nil || b == nil || *a == *b }
 
 // shareTopic reports whether two sources can read the same topic. Each topic that stays keeps its offsets.
 func shareTopic(a, b *model.KafkaSource) bool {

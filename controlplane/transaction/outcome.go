@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/check/casts"
+	"nervix/controlplane/planner"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/clientcheck"
 	"nervix/generated/model"
@@ -57,6 +58,7 @@ func modelOutcome(base, graph *registry.Graph, o registry.Outcome) record.Outcom
 		}
 	}
 	lines = slices.Concat(lines, listed("implied", made), listed("also replaced", replaced), listed("no longer used", o.Unused(graph)))
+	lines = append(lines, listed(countsAgain, planner.RecountedByChange(base, graph, o.Key))...)
 	lines = append(lines, registry.LeftSlot(base, graph, o.Key)...)
 	if stored, exists := graph.Find(o.Key); exists && !o.Dropped && !o.AlreadyExisted {
 		for _, warning := range clientcheck.Warnings(stored) {

@@ -15,6 +15,8 @@ import (
 	"nervix/generated/statement"
 )
 
+const countsAgain = "its rows count again in"
+
 // VisitRewindIngestor plans a REWIND INGESTOR that follows no model statement.
 func (s effectStep) VisitRewindIngestor(m *statement.RewindIngestor) error {
 	return s.models(s.at, []statement.Statement{m}, false)
@@ -28,7 +30,7 @@ func isRewind(s statement.Statement) bool {
 // rewinds are those at the end of a model run. They are one change with it, so that no row meets a new table while that is empty.
 type rewinds struct {
 	ingestors []model.Key
-	// recounted are the steps that count or write their rows again.
+	// recounted are the steps that count or write their rows again, or the rows of an ingestor that the run makes begin anew.
 	recounted  []model.Key
 	operations []topology.Operation
 	outcomes   []record.Outcome
@@ -59,7 +61,13 @@ func (s *simulation) rewind(first int, run []statement.Statement, graph *registr
 		r.ingestors = append(r.ingestors, key)
 		r.recounted = append(r.recounted, recounted...)
 		r.operations = append(r.operations, topology.Operation{Number: uint32(first + i + 1), Keys: []model.Key{key}})
-		r.outcomes = append(r.outcomes, record.Outcome{Lines: append([]string{line}, listed("its rows count again in", recounted)...)})
+		r.outcomes = append(r.outcomes, record.Outcome{Lines: append([]string{line}, listed(countsAgain, recounted)...)})
+	}
+	for _, key := range graph.Keys() {
+		before, _ := s.graph.Find(key)
+		if after, _ := graph.Find(key); after != before {
+			r.recounted = append(r.recounted, planner.RecountedByChange(s.stored, graph, key)...)
+		}
 	}
 	slices.SortFunc(r.recounted, registry.CompareKeys)
 	r.recounted = slices.Compact(r.recounted)

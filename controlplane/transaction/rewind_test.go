@@ -1,6 +1,7 @@
 package transaction
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -107,5 +108,20 @@ func TestAnswersNameTheSlotThatRemains(t *testing.T) {
 		require.NoError(t, err)
 		answer := strings.Join(p.Outcomes[len(p.Outcomes)-1].Lines, "\n")
 		require.Equal(t, remains, strings.HasSuffix(answer, "SELECT pg_drop_replication_slot('s');"), "%s\n%s", text, answer)
+	}
+}
+
+func TestAChangeThatReadsAgainNamesTheTotals(t *testing.T) {
+	for text, again := range map[string]bool{
+		"ALTER INGESTOR shops SET FROM POSTGRES db PUBLICATION p SLOT other;":                                                   true,
+		"ALTER INGESTOR shops SET FROM POSTGRES db PUBLICATION other SLOT s;":                                                   true,
+		"ALTER INGESTOR shops SET FROM POSTGRES db PUBLICATION p SLOT other WITHOUT SNAPSHOT;":                                  false,
+		"DROP INGESTOR shops; CREATE INGESTOR i FROM POSTGRES db PUBLICATION p SLOT s DECODE USING shops TO shops INHERIT ALL;": true,
+		"CREATE INGESTOR i FROM POSTGRES db PUBLICATION other SLOT other DECODE USING shops TO shops INHERIT ALL;":              false,
+	} {
+		p, err := planCapturing(t, text)
+		require.NoError(t, err)
+		require.Equal(t, again, slices.Contains(p.Outcomes[len(p.Outcomes)-1].Lines, "its rows count again in: window processor 'seen'"), text)
+		require.Equal(t, again, slices.Equal(p.Steps[0].Impact().Recounted, []model.Key{{Kind: model.KindWindowProcessor, Name: "seen"}}), text)
 	}
 }
