@@ -173,6 +173,7 @@ func (p *Plan) planRewinds(ingestors []model.Key) error {
 		}
 		p.Transaction = append(p.Transaction, rewind)
 		change := document.Change{Action: document.ActionRewind, Kind: key.Kind.Text(), Name: key.Name}
+		noteSteps(&change, "any rows that were deleted during a gap stay in", planner.KeepingDeleted(p.Present.graph, p.target, key))
 		noteSteps(&change, countsAgain, planner.Recounted(p.Present.graph, p.target, key))
 		p.show(change)
 	}

@@ -17,6 +17,7 @@ import (
 
 	"nervix/controlplane/archive"
 	"nervix/controlplane/consensus"
+	"nervix/controlplane/registry/registrytest"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
@@ -237,4 +238,17 @@ func TestArchivesAndPinsWaitForTheirOwnersOnlyAndNotForEver(t *testing.T) {
 		require.ErrorIs(t, fetch("ann", "left", 0), failure.CodeArchiveGone)
 		require.Empty(t, s.pins.cuts)
 	})
+}
+
+func TestARestoreNamesTheTablesThatKeepDeletedRows(t *testing.T) {
+	d := &domainPlan{from: &archive.Domain{StartVersion: 1}, record: record.Domain{Name: "d"}, graph: registrytest.Graph(t, `
+CREATE CLIENT db TYPE POSTGRES CONFIG {'addr' = 'postgres://u@h/d'}; CREATE RELAY other (id I64);
+CREATE INGESTOR changes FROM POSTGRES db PUBLICATION p SLOT s DECODE JSON (id I64) INTO orders;
+CREATE JOIN passing FROM orders WITH other ON id = right.id MATCH LATEST ON MISSING NULL INTO joined;
+CREATE WINDOW PROCESSOR owed FROM joined WIDTH ALL LATEST BY id EMIT EACH 1s INTO owed SET n = count(*);`)}
+	d.from.Cut.Cut = archive.Quiesced
+	p := &Plan{statement: &statement.Restore{}}
+	p.rewindSources(d)
+	require.Equal(t, []string{"domain 'd' lacks the changes that ingestor 'changes' has read since the cut, because a slot does not go back; " +
+		"even after REWIND INGESTOR, rows that were deleted since stay in: window processor 'owed'"}, p.gaps)
 }

@@ -6,6 +6,9 @@ import (
 	"slices"
 
 	"nervix/controlplane/archive"
+	"nervix/controlplane/planner"
+	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/violation"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/generated/model"
@@ -151,7 +154,9 @@ func (p *Plan) rewindSources(d *domainPlan) {
 		key := m.ModelKey()
 		readers := d.archivedReaders(m)
 		owned := scheduler.Saves(m) && p.statement.Without != statement.RestoreOmissionSourceOffsets
-		if key.Kind == model.KindIngestor && readers == nil && !owned {
+		if _, captures := registry.SourceOf(m).(*model.PostgresSource); captures {
+			gaps = append(gaps, captureGap(d.graph, key))
+		} else if key.Kind == model.KindIngestor && readers == nil && !owned {
 			fleeting = append(fleeting, "'"+key.Name+"'")
 		}
 		for _, reader := range readers {
@@ -174,6 +179,19 @@ func (p *Plan) rewindSources(d *domainPlan) {
 			p.gaps = bounded(p.gaps, "gaps", fmt.Sprintf("domain '%s' lacks %s", d.record.Name, gap))
 		}
 	}
+}
+
+// captureGap returns what the domain lacks of an ingestor of PostgreSQL.
+func captureGap(graph *registry.Graph, ingestor model.Key) string {
+	gap := fmt.Sprintf("the changes that ingestor '%s' has read since the cut, because a slot does not go back", ingestor.Name)
+	var names []string
+	for _, step := range planner.KeepingDeleted(graph, graph, ingestor) {
+		names = append(names, violation.Owner(step))
+	}
+	if names == nil {
+		return gap
+	}
+	return gap + "; even after REWIND INGESTOR, rows that were deleted since stay in: " + listed(names)
 }
 
 // rewindGroup lets a consumer group go back in one topic, and returns what the domain will lack of it.

@@ -75,3 +75,26 @@ func RecountedByChange(before, graph *registry.Graph, key model.Key) []model.Key
 	}
 	return slices.DeleteFunc(Recounted(before, graph, key), func(step model.Key) bool { return !slices.Contains(counted, step) })
 }
+
+// KeepingDeleted lists the steps whose tables keep a row if an ingestor of PostgreSQL misses its delete, in key order.
+// A new snapshot does not remove such a row. A table that begins anew with the change has none.
+func KeepingDeleted(before, graph *registry.Graph, ingestor model.Key) []model.Key {
+	found, _ := graph.Find(ingestor)
+	if _, captures := registry.SourceOf(found).(*model.PostgresSource); !captures {
+		return nil
+	}
+	var keys []model.Key
+	reached := graph.Downstream(ingestor)
+	for _, key := range reached {
+		m, _ := graph.Find(key)
+		fed := slices.ContainsFunc(registry.Relays(registry.TableInputs(m)), func(relay model.Key) bool { return slices.Contains(reached, relay) })
+		if _, existed := before.Find(key); !existed || !fed {
+			continue
+		}
+		if _, continues := Continues(before, graph, key); continues {
+			keys = append(keys, key)
+		}
+	}
+	slices.SortFunc(keys, registry.CompareKeys)
+	return keys
+}

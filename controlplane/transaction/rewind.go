@@ -61,7 +61,8 @@ func (s *simulation) rewind(first int, run []statement.Statement, graph *registr
 		r.ingestors = append(r.ingestors, key)
 		r.recounted = append(r.recounted, recounted...)
 		r.operations = append(r.operations, topology.Operation{Number: uint32(first + i + 1), Keys: []model.Key{key}})
-		r.outcomes = append(r.outcomes, record.Outcome{Lines: append([]string{line}, listed(countsAgain, recounted)...)})
+		stale := listed("any rows that were deleted during a gap stay in", planner.KeepingDeleted(s.stored, graph, key))
+		r.outcomes = append(r.outcomes, record.Outcome{Lines: slices.Concat([]string{line}, listed(countsAgain, recounted), stale)})
 	}
 	for _, key := range graph.Keys() {
 		before, _ := s.graph.Find(key)

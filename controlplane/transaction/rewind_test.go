@@ -46,7 +46,10 @@ func TestARewindIsOneChangeWithTheModelsBeforeIt(t *testing.T) {
 	require.Equal(t, []string{"orders", "shops"}, together.Ingestors)
 	require.Equal(t, []model.Key{{Kind: model.KindWindowProcessor, Name: "seen"}}, together.Recounted)
 	require.Empty(t, together.Moved)
-	require.Equal(t, []string{"rewound ingestor 'shops' in domain 'd'", "its rows count again in: window processor 'seen'"}, p.Outcomes[2].Lines)
+	require.Equal(t, []string{
+		"rewound ingestor 'shops' in domain 'd'", "its rows count again in: window processor 'seen'",
+		"any rows that were deleted during a gap stay in: window processor 'present'",
+	}, p.Outcomes[2].Lines)
 	require.EqualValues(t, 1e9, *rewind(1, "orders").At)
 	require.Equal(t, rewind(1, "orders"), rewind(2, "orders"), "it outlives a change")
 
