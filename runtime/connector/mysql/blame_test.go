@@ -163,5 +163,6 @@ func (s subject) collapse(t *testing.T) {
 	require.Contains(t, s.Durability(t, name), "innodb_flush_log_at_trx_commit is 0")
 	s.Must(t, "SET GLOBAL innodb_flush_log_at_trx_commit = 2; ALTER TABLE "+name+" ENGINE = MEMORY")
 	require.Contains(t, s.Durability(t, name), "the engine MEMORY")
+	s.NullKey(t, &revision.Conflict{Update: true}, "ADD PRIMARY KEY (v)")
 	s.Keyless(t, "k bigint, v bigint", "id int AUTO_INCREMENT PRIMARY KEY, k bigint, v bigint")
 }

@@ -60,6 +60,27 @@ func (d *database) warnOfNoKey(ctx context.Context, defined [][]string) error {
 	return nil
 }
 
+// readNullKeys also ends the warning of such keys when the table has none any more.
+func (d *database) readNullKeys(ctx context.Context) error {
+	if d.plan.Conflict == nil {
+		return nil
+	}
+	parts, err := d.uniqueParts(ctx)
+	if err != nil {
+		return err
+	}
+	const nullable = 9 // a column of SHOW INDEX
+	d.nullKeys = table.NullKeys{}
+	for _, part := range parts {
+		at := slices.IndexFunc(d.statement.columns, func(c column) bool { return strings.EqualFold(c.name, part[4]) })
+		d.nullKeys.Add(part[2], at, part[nullable] == "YES")
+	}
+	if !d.nullKeys.Possible() {
+		d.notices.Warn(table.NullKeySubject, "")
+	}
+	return nil
+}
+
 // uniqueParts lists the columns of the unique keys: table, non_unique, key, place, column.
 func (d *database) uniqueParts(ctx context.Context) ([][]string, error) {
 	return d.query(ctx, "SHOW INDEX FROM "+tableName(d.plan.Table)+" WHERE Non_unique = 0")

@@ -57,6 +57,7 @@ type database struct {
 	// packet is the size of the largest statement that the server takes.
 	packet    int
 	statement statement
+	nullKeys  table.NullKeys
 	// defined are the columns of the table when its engine was last read on this connection.
 	defined       [][]string
 	transactional bool
@@ -177,6 +178,9 @@ func (d *database) describe(ctx context.Context) (transactional bool, err error)
 	if err := d.warnOfCollapse(ctx, defined); err != nil {
 		return false, err
 	}
+	if err := d.readNullKeys(ctx); err != nil {
+		return false, err
+	}
 	if err := d.findKey(ctx); err != nil {
 		return false, err
 	}
@@ -253,6 +257,9 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	if err != nil {
 		d.stale, d.abandoned = true, !isAnswer(err)
 		return 0, d.judge(ctx, err, len(rows) == 1)
+	}
+	if d.nullKeys.Missed(columns, rows) && !table.Deletes(d.plan.Conflict, columns, rows[0]) {
+		d.notices.Warn(table.NullKeySubject, table.NullKeyWarning(d.plan.Table))
 	}
 	if counts {
 		return len(rows) - d.skipped(ctx), nil

@@ -38,6 +38,9 @@ type database struct {
 	columns      []column
 	// keys are the columns that tell a repeated key; none unless conflicts update.
 	keys []int
+	// nullKeys is empty without ON CONFLICT, and missed tells that a row has had a null in those keys.
+	nullKeys table.NullKeys
+	missed   bool
 	// literals tells that a text for a bytea column stands for other bytes than its own.
 	literals bool
 
@@ -145,6 +148,9 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	}
 	if deletes { // a row that is not there is as it should be
 		stored = len(rows)
+	} else if err == nil && !d.missed && d.nullKeys.Missed(columns, rows) {
+		d.missed = true
+		d.notices.Warn(table.NullKeySubject, table.NullKeyWarning(d.plan.Table)+", or make the key UNIQUE NULLS NOT DISTINCT")
 	}
 	return stored, err
 }

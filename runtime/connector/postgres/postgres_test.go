@@ -28,6 +28,7 @@ func TestAgainstTheServer(t *testing.T) {
 	tabletest.Suite(t, s.Subject)
 	t.Run("types", s.types)
 	t.Run("an unknown name before a repeated key fails alone", s.unknownName)
+	t.Run("a null in a key is told", func(t *testing.T) { s.NullKey(t, update, "ADD UNIQUE NULLS NOT DISTINCT (k)") })
 	t.Run("constraints", s.constraints)
 	t.Run("keys that only the database knows as equal", s.equalKeys)
 	t.Run("repeated keys share a transaction", s.repeatedKeys)

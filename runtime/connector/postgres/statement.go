@@ -50,6 +50,9 @@ func (d *database) describe(ctx context.Context) error {
 	}
 	list, precisions := "{"+strings.Join(oids, ",")+"}", "{"+strings.Join(modifiers, ",")+"}"
 	if list+precisions == d.types {
+		if d.missed { // the remedy changes no type
+			return d.readNullKeys(ctx)
+		}
 		return nil
 	}
 	types := d.conn.ExecParams(ctx, typesQuery, [][]byte{[]byte(list), []byte(precisions)}, nil, nil, nil).Read()
@@ -68,7 +71,7 @@ func (d *database) describe(ctx context.Context) error {
 			TimeOfDay: strings.HasPrefix(element, "time with"), Hex: element == "bytea" && !d.literals, Documents: c.form.Documents,
 		}
 	}
-	if err := errors.Join(d.warnOfCrashes(ctx), d.warnOfNoKey(ctx)); err != nil {
+	if err := errors.Join(d.warnOfCrashes(ctx), d.warnOfNoKey(ctx), d.readNullKeys(ctx)); err != nil {
 		return err
 	}
 	d.types, d.statement = list+precisions, insertion(d.plan, d.columns)

@@ -55,3 +55,34 @@ func (d *database) warnOfNoKey(ctx context.Context) error {
 	}))
 	return found.Err
 }
+
+// nullKeysQuery returns the columns of a table's unique keys, and whether nulls differ in each. Only version 15 and later can make them equal.
+const nullKeysQuery = `SELECT i.indexrelid, a.attname, NOT a.attnotnull AND pg_catalog.to_jsonb(i) ->> 'indnullsnotdistinct' IS DISTINCT FROM 'true'
+FROM pg_catalog.pg_index i JOIN pg_catalog.pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey[0:i.indnkeyatts - 1])
+WHERE i.indrelid = $1::pg_catalog.regclass AND i.indisunique`
+
+// readNullKeys also ends the warning of such keys when the table has none any more.
+func (d *database) readNullKeys(ctx context.Context) error {
+	if d.plan.Conflict == nil {
+		return nil
+	}
+	found := d.conn.ExecParams(ctx, nullKeysQuery, [][]byte{[]byte(tableName(d.plan.Table))}, nil, nil, nil).Read()
+	if found.Err != nil {
+		return found.Err
+	}
+	d.nullKeys = table.NullKeys{}
+	for _, part := range found.Rows {
+		at := slices.IndexFunc(d.columns, func(c column) bool { return c.name == string(part[1]) })
+		d.nullKeys.Add(string(part[0]), at, string(part[2]) == "t")
+	}
+	for _, part := range found.Rows {
+		if named := d.plan.Conflict.Columns; len(named) > 0 && !slices.Contains(named, string(part[1])) {
+			delete(d.nullKeys, string(part[0]))
+		}
+	}
+	if !d.nullKeys.Possible() {
+		d.missed = false
+		d.notices.Warn(table.NullKeySubject, "")
+	}
+	return nil
+}

@@ -235,6 +235,20 @@ func (s *Subject) Keyless(t *testing.T, tables ...string) {
 	}
 }
 
+// NullKey requires a warning from the first row whose key k is null, until ALTER TABLE has applied a remedy.
+func (s *Subject) NullKey(t *testing.T, conflict *revision.Conflict, remedy string) {
+	name := s.Create(t, "id serial, k bigint UNIQUE, v bigint")
+	sink := s.Open(t, Target{Table: name, Columns: Pair, Conflict: conflict})
+	sink.Store("[1]", "[null]")
+	require.Empty(t, sink.standing("null keys"))
+	sink.Store("[null,null]", "[1,2]")
+	require.Contains(t, sink.standing("null keys"), "has a null in its key")
+	require.Equal(t, []string{"3"}, s.Must(t, "SELECT count(*) FROM "+name))
+	s.Must(t, "DELETE FROM "+name+"; ALTER TABLE "+name+" "+remedy)
+	sink.Store("[null]", "[3]")
+	require.Empty(t, sink.standing("null keys"))
+}
+
 // standing returns the text of the fact or warning about a subject; empty without one.
 func (s *Sink) standing(subject string) string {
 	for _, notice := range s.Notices.List() {
