@@ -55,9 +55,10 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result, rewound ..
 		}
 	}
 	for _, key := range planner.EmptyTables(base, target, rewound...) {
-		if at := p.changeAt(key); at >= 0 {
-			d.Changes[at].Note = statename.EmptyTable
-		}
+		p.noteTable(target, key, statename.EmptyTable)
+	}
+	for _, key := range planner.WidenedTables(base, target, rewound...) {
+		p.noteTable(target, key, "a new field is null in the rows of its table until its sources send them again, which apply --rewind asks of an ingestor")
 	}
 	for _, key := range slices.Concat(change.Created, change.Changed) {
 		if steps := planner.RecountedByChange(base, target, key); len(steps) > 0 {
@@ -85,6 +86,18 @@ func noteSteps(change *document.Change, remark string, steps []model.Key) {
 	if names != nil {
 		note(change, remark+" "+strings.Join(names, ", "))
 	}
+}
+
+// noteTable is note for a step with a table. A step whose own definition stays is no change, so the remark then goes to the
+// schema of its table, or else to the first change.
+func (p *Plan) noteTable(target *registry.Graph, key model.Key, remark string) {
+	at := p.changeAt(key)
+	if at < 0 {
+		step, _ := target.Find(key)
+		at = max(0, p.changeAt(planner.TableSchema(target, step).ModelKey()))
+		remark = "for " + key.Kind.Text() + " " + key.Name + ", " + remark
+	}
+	note(&p.Difference.Changes[at], remark)
 }
 
 // changeAt finds a model among the changes; -1 if it stays.

@@ -129,3 +129,20 @@ func TestAChangeThatReadsAgainNamesTheTotals(t *testing.T) {
 		require.Equal(t, c.again, strings.Contains(notes, "its rows count again in window processor w"), c)
 	}
 }
+
+func TestARewindIsOfferedForATableThatLacksRowsOrFields(t *testing.T) {
+	const graph = `CREATE INGESTOR i FROM POSTGRES db PUBLICATION p SLOT s DECODE JSON (%s) INTO r;
+CREATE WINDOW PROCESSOR w FROM r WIDTH ALL LATEST BY id EMIT EACH 1s INTO totals SET n = count(*);`
+	before := fmt.Sprintf(graph, "id I32, qty I32")
+	for fields, want := range map[string]string{
+		"id I64, qty I32":                     "its table is empty",
+		"id I32, qty STRING":                  "its table is empty",
+		"id I32, qty STRING OPTIONAL":         "a new field is null",
+		"id I32, qty I32, staff I64 OPTIONAL": "a new field is null",
+	} {
+		after := fmt.Sprintf(graph, fields)
+		require.Regexp(t, "window processor w, .*"+want+".*apply --rewind", notesOf(t, before, after))
+		require.NotContains(t, notesOf(t, before, after, "i"), "--rewind")
+	}
+	require.NotContains(t, notesOf(t, before, fmt.Sprintf(graph, "id I32")), "--rewind")
+}

@@ -99,7 +99,32 @@ func (l targetLowering) VisitHTTPLookup(m *model.HTTPLookup) revision.LookupTarg
 
 // EmptyTables lists the joins and windows whose table begins anew with a change, behind an ingestor that was there before
 // and is not rewound.
-func EmptyTables(before, after *registry.Graph, rewound ...model.Key) (keys []model.Key) {
+func EmptyTables(before, after *registry.Graph, rewound ...model.Key) []model.Key {
+	return unfilledTables(before, after, rewound, func(_ model.Model, continues bool) bool { return !continues })
+}
+
+// WidenedTables is EmptyTables for the tables that go on with a new field, which is null in their rows.
+func WidenedTables(before, after *registry.Graph, rewound ...model.Key) []model.Key {
+	return unfilledTables(before, after, rewound, func(m model.Model, continues bool) bool {
+		former, _ := before.Find(m.ModelKey())
+		if !continues || registry.TableInputs(former) == nil {
+			return false
+		}
+		saved := TableSchema(before, former).Fields
+		return slices.ContainsFunc(TableSchema(after, m).Fields, func(f model.SchemaField) bool {
+			return !slices.ContainsFunc(saved, func(s model.SchemaField) bool { return s.Name == f.Name && s.Type.Equal(&f.Type) })
+		})
+	})
+}
+
+// TableSchema returns the schema of the rows in the table of a step, which must have one.
+func TableSchema(graph *registry.Graph, step model.Model) *model.Schema {
+	relay, _ := graph.Find(registry.Relays(registry.TableInputs(step))[0])
+	schema, _ := graph.Find(model.Key{Kind: model.KindSchema, Name: relay.(*model.Relay).Schema})
+	return schema.(*model.Schema)
+}
+
+func unfilledTables(before, after *registry.Graph, rewound []model.Key, lacks func(m model.Model, continues bool) bool) (keys []model.Key) {
 	existed := func(key model.Key) bool {
 		_, is := before.Find(key)
 		return is
@@ -112,7 +137,7 @@ func EmptyTables(before, after *registry.Graph, rewound ...model.Key) (keys []mo
 		if table == nil {
 			continue
 		}
-		if _, continues := Continues(before, after, key); continues && existed(key) {
+		if _, continues := Continues(before, after, key); !lacks(m, continues && existed(key)) {
 			continue
 		}
 		if slices.ContainsFunc(after.Upstream(registry.Relays(table)...), goesOn) {
