@@ -100,13 +100,13 @@ func (g *groupMember) locateIn(ctx context.Context, p *partitions, offsets map[i
 	if err := g.goBack(ctx, p, id, offsets); err != nil {
 		return err
 	}
-	g.findTrails(ctx, p, id, offsets)
+	trails := g.findTrails(ctx, p, id, offsets)
 	// Without the starts the client library finds a deleted offset, and the first record behind it shows the gap.
 	var starts map[int32]int64
 	if s.reset != resetNone {
 		starts, _ = p.offsets(ctx, kadm.NewClient(g.client).ListStartOffsets)
 	}
-	var before []*kgo.Record
+	var before, unannounced []*kgo.Record
 	var unknown []int32
 	beginnings := map[int32]int64{}
 	atEnd := s.reset == resetEnd && (s.skips || !p.known.old)
@@ -133,13 +133,21 @@ func (g *groupMember) locateIn(ctx context.Context, p *partitions, offsets map[i
 			}
 			p.gaps.deleted(partition, committed, at)
 		}
-		if at != committed {
+		moved := at != committed
+		if moved {
 			offsets[partition] = kgo.NewOffset().At(at)
 			before = append(before, p.recordBefore(partition, at))
 		}
 		// The client library begins at the oldest record, and a backup must know that before one has come.
 		if start, listed := starts[partition]; at < 0 && listed {
 			at = start
+		}
+		if _, stored := trails[partition]; !stored && !moved && at >= 0 && p.acknowledged {
+			record := p.recordBefore(partition, at)
+			if committed >= 0 {
+				record.LeaderEpoch = offset.EpochOffset().Epoch
+			}
+			unannounced = append(unannounced, record)
 		}
 		p.begin(partition, at)
 	}
@@ -148,6 +156,7 @@ func (g *groupMember) locateIn(ctx context.Context, p *partitions, offsets map[i
 			return err
 		}
 	}
+	g.announce(ctx, unannounced)
 	if slices.Sort(unknown); len(unknown) > 0 && p.known.old && !atEnd {
 		p.gaps.repeated(unknown)
 	}

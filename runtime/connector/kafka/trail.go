@@ -16,7 +16,8 @@ import (
 // trail tells how a group has come to its offset in a partition. Each commit passes the trail to the next reader in its
 // metadata. An offset without a trail was set by somebody else, who may want the records to count again.
 type trail struct {
-	// since is when a reader last found such an offset, in Unix nanoseconds. It is 0 if the group began without an offset.
+	// since is when a reader last found such an offset or none, in Unix nanoseconds. What other servers wrote before that
+	// does not count, because a user who starts over deletes the group.
 	since int64
 	// repeats lies just beyond where the partition ended when the group had no offset. A reader that begins before it is
 	// ack.Repeating. That includes the first reader of an empty partition, which must not seem later than its successor.
@@ -31,8 +32,8 @@ func newTrail() trail { return trail{since: time.Now().UnixNano()} }
 // open begins a reading of the log. The lock of the partitions is held.
 func (at *partition) open(committed int64) {
 	// Without topic IDs, a missing offset may also belong to a new topic, whose records must all count.
-	if at.trail.since == 0 && at.topic == [16]byte{} {
-		at.trail = newTrail()
+	if at.topic == [16]byte{} {
+		at.trail.repeats = 0
 	}
 	if !at.assigned.IsZero() {
 		at.log.Takeover.Store(&ack.Takeover{At: at.assigned, Committed: committed, Since: at.trail.since})
@@ -51,27 +52,40 @@ func (g *groupMember) offsetsFetched(_ context.Context, _ *kgo.Client, answer *k
 }
 
 // findTrails gives assigned partitions the trails of their committed offsets, which are negative where the group has none.
-func (g *groupMember) findTrails(ctx context.Context, p *partitions, id kadm.TopicID, offsets map[int32]kgo.Offset) {
+// It returns the trails that were stored; all others are new.
+func (g *groupMember) findTrails(ctx context.Context, p *partitions, id kadm.TopicID, offsets map[int32]kgo.Offset) map[int32]trail {
 	trails := g.storedTrails(p.topic, id, offsets)
 	var ends map[int32]int64
 	var err error
 	for number, offset := range offsets {
 		found, stored := trails[number]
+		if !stored {
+			found = newTrail()
+		}
 		if offset.EpochOffset().Offset < 0 {
 			if ends == nil && err == nil {
 				ends, err = p.offsets(ctx, kadm.NewClient(g.client).ListEndOffsets)
 			}
-			found = trail{repeats: ends[number] + 1}
+			found.repeats = ends[number] + 1
 			if err != nil {
 				found.repeats = math.MaxInt64 // one partition without a leader must not stop the others
 			}
-		} else if !stored {
-			found = newTrail()
 		}
 		p.mu.Lock()
 		p.at(number).trail = found
 		p.at(number).assigned = time.Now()
 		p.mu.Unlock()
+	}
+	return trails
+}
+
+// announce commits new trails before anything is read, so that a successor continues a server that dies before it commits
+// a record. A failure must not stop the reader: it can only double rows, and the next commit has the trail too.
+func (g *groupMember) announce(ctx context.Context, before []*kgo.Record) {
+	if len(before) > 0 {
+		ctx, cancel := context.WithTimeout(ctx, commitTimeout)
+		defer cancel()
+		_ = g.progress.commit(ctx, before)
 	}
 }
 

@@ -123,3 +123,32 @@ func TestServersOfOneGroupWriteEachRowOnce(t *testing.T) {
 	x.write(third, x.rows(0, 2))
 	x.holds(numbers(2, 7), numbers(6, 8), numbers(5, 8), numbers(0, 2), numbers(0, 2))
 }
+
+func TestAServerThatCommittedNoRecordIsContinuedUnlessItsGroupWasDeleted(t *testing.T) {
+	deleteGroup := func(r *reader) {
+		_, err := kadm.NewClient(r.foreign).DeleteGroup(r.t.Context(), "g")
+		require.NoError(r.t, err)
+	}
+	for name, prepare := range map[string]func(*reader){"no offset": deleteGroup, "no trail": func(r *reader) { r.setBack(0) }} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			r, x := newReader(t, new("g"), "earliest"), newExact(t)
+			copyFirst := func(by server) {
+				sink := x.open("e", by)
+				r.config.Sessions = &connector.Sessions{}
+				r.readTo("0", func(at ack.Position) {
+					x.write(sink, []connector.Message{{Payload: []byte(by), Position: &at}})
+				})
+			}
+			prepare(r)
+			copyFirst("first")
+			copyFirst("second")
+			x.holds([]string{"first"})
+
+			deleteGroup(r)
+			copyFirst("third")
+			copyFirst("fourth")
+			x.holds([]string{"first", "third"})
+		})
+	}
+}

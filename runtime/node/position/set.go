@@ -142,6 +142,10 @@ func (t *track) prune() {
 	}
 	committed, opened := t.source.State()
 	rewound := opened == 0 || opened > t.opened
+	// A repeating reader has no time of its own, but its peers must tell it from the readers of a deleted group.
+	if taken := t.source.Takeover.Load(); taken != nil && opened == ack.Repeating {
+		opened = taken.Since
+	}
 	if opened > t.opened {
 		t.opened, t.changed = opened, true
 	}
