@@ -247,3 +247,16 @@ func TestAlignedWindowsAgainstPlainRules(t *testing.T) {
 		require.Equal(rt, late, seen.Late)
 	})
 }
+
+func TestLogGoesOnFromItsLatestRowRightAfterACrash(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		past := bubbleStart - 6000*tick
+		log := []logRecord{{partition: 0, tenant: "a", amount: 1, at: past + 5*tick}, {partition: 1, tenant: "a", amount: 2, at: past}}
+		p := startProcess(t, dated(alignedMinutes()), log)
+		p.play(feeding{}, log[:1])
+		p.play(feeding{crash: true}, log[1:])
+		time.Sleep(2 * time.Second)
+		latest, _ := p.progress.Latest()
+		require.Equal(t, log[0].at, latest)
+	})
+}

@@ -12,6 +12,7 @@ type Progress interface {
 	Stalled() int64
 	Started() bool
 	Confirmed() int64
+	ChecksBacklog() bool
 	Resume(latest int64)
 }
 
@@ -113,6 +114,9 @@ func (m *Remote) Confirmed() int64 {
 	defer m.mu.Unlock()
 	return m.told.Latest
 }
+
+// ChecksBacklog is false, because the answers do not tell. That can only delay a window by Patience.
+func (m *Remote) ChecksBacklog() bool { return false }
 
 // Resume lets the next question tell the source the latest time that a predecessor had read.
 func (m *Remote) Resume(latest int64) {

@@ -28,6 +28,12 @@ func (s *Source) Confirmed() (latest int64) {
 	return latest
 }
 
+// ChecksBacklog reports whether backlog checks hold the watermark for the records that come again. Such a source needs no Patience.
+func (s *Source) ChecksBacklog() (checks bool) {
+	s.update(func() { checks = s.checksBacklog })
+	return checks
+}
+
 // beforeAttempts lowers a time to the latest time at the beginning of the oldest open attempt.
 func (s *Source) beforeAttempts(time int64) int64 {
 	if oldest := s.attempts.Front(); oldest != nil {

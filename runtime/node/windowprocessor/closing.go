@@ -91,13 +91,20 @@ func (w *windowed) followSources(from *operator.Upstream) {
 	if w.recovering {
 		w.unconfirmed = w.windows.Latest
 	}
-	if w.unconfirmed != watermark.None && w.trustsRows(from) {
-		for _, source := range from.Sources {
+	w.noteSources(from)
+	if w.unconfirmed == watermark.None {
+		return
+	}
+	trusted := w.trustsRows(from)
+	for i, source := range from.Sources {
+		if trusted || source.ChecksBacklog() {
 			source.Resume(w.unconfirmed)
+			w.windows.NoteSource(from.Names[i], source.Confirmed()) // so that noteSources does not take it for a new row
 		}
+	}
+	if trusted {
 		w.unconfirmed, w.recovering = watermark.None, false
 	}
-	w.noteSources(from)
 }
 
 func (w *windowed) resume(from *operator.Upstream) {
