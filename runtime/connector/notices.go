@@ -65,6 +65,13 @@ func (n *Notices) Show(subject, text string) {
 	n.post(Notice{Kind: NoticeFact, Subject: subject, Text: text})
 }
 
+// Remark logs an event and leaves it in DESCRIBE. A warning would stay in the status, although there is nothing to mend.
+func (n *Notices) Remark(subject, text string) {
+	n.Warn(subject, text)
+	n.Warn(subject, "")
+	n.Show(subject, text)
+}
+
 func (n *Notices) post(notice Notice) {
 	if n == nil {
 		return

@@ -89,14 +89,7 @@ func (g *gaps) skipped(starts, beginnings map[int32]int64, warn bool) {
 // repeated tells the log and DESCRIBE that a group which has read before goes back to the oldest records, for lack of offsets.
 func (g *gaps) repeated(partitions []int32) {
 	text := fmt.Sprintf("the group had no offsets in topic '%s' partitions %v; reading goes on at the oldest records, which may come again", g.topic, partitions)
-	remark(g.notices, "repeated records", text)
-}
-
-// remark logs an event and leaves it in DESCRIBE. A warning would stay in the status, although there is nothing to mend.
-func remark(notices *connector.Notices, subject, text string) {
-	notices.Warn(subject, text)
-	notices.Warn(subject, "")
-	notices.Show(subject, text)
+	g.notices.Remark("repeated records", text)
 }
 
 // forgotten reports that a group which has read before skips to the end of a partition, for lack of an offset.

@@ -142,7 +142,7 @@ func (t *transactions) send(ctx context.Context, round []*outgoing) {
 		t.fresh = without(t.positions, t.fresh)
 	}
 	if len(t.fresh) < unwritten {
-		remark(t.producer.config.Notices, "taken over", "rows were left out, because an emitter of this name on another server or in an earlier domain has written them")
+		t.producer.config.Notices.Remark("taken over", "rows were left out, because an emitter of this name on another server or in an earlier domain has written them")
 	}
 	if len(t.fresh) == 0 {
 		return

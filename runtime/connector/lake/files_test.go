@@ -225,7 +225,7 @@ func TestANewVersionOfAFileGivesAWarning(t *testing.T) {
 		require.NoError(t, os.Chtimes(r.path("c"), time.Now(), time.Now()))
 		r.start()
 		pass(time.Minute)
-		require.Contains(t, r.standing("versions"), "have gone (1) and others have come (1)")
+		require.Contains(t, r.standing("replaced files"), "have gone (1) and others have come (1)")
 	})
 }
 

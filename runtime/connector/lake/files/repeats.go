@@ -29,10 +29,11 @@ func (s *source) warnOfRepeats(files []storage.Object) {
 }
 
 // warnOfReplacements follows the first listing. The names of finished files are not saved, so a file that has changed since
-// the last start looks like one that is gone and another that is new.
+// the last start looks like one that is gone and another that is new. So does ordinary rotation, which is why
+// the status does not keep the warning.
 func (s *source) warnOfReplacements(gone, fresh int) {
 	if gone > 0 && fresh > 0 {
-		s.config.Notices.Warn("versions", fmt.Sprintf("while the ingestor was stopped, files that it had read have gone (%d) and others have come (%d); "+
+		s.config.Notices.Remark("replaced files", fmt.Sprintf("while the ingestor was stopped, files that it had read have gone (%d) and others have come (%d); "+
 			"if those are the same files, changed or copied, their rows count twice", gone, fresh))
 	}
 }

@@ -194,7 +194,11 @@ func (t *fileTracker) begin(objects []storage.Object) (begun []*openFile) {
 // makeRoom moves the later files if further records of a compressed file would reach their offsets. Those files have then
 // delivered nothing yet, also before a crash. A move must be saved before the records are delivered.
 func (t *fileTracker) makeRoom(f *openFile, records int) (moved bool) {
-	later, needed := t.open[slices.Index(t.open, f)+1:], f.sent+int64(records)
+	at := len(t.open) - 1
+	for t.open[at] != f { // few files lie ahead, while many may wait for their acknowledgement
+		at--
+	}
+	later, needed := t.open[at+1:], f.sent+int64(records)
 	if len(later) == 0 || f.First+needed <= later[0].First {
 		return false
 	}

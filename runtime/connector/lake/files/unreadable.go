@@ -88,6 +88,7 @@ func (s *source) unavailable(f *openFile, cause error) error {
 // setAside leaves an untouched file to a later listing.
 func (s *source) setAside(f *openFile, cause error) {
 	s.tracker.withdraw(f)
+	s.saved = time.Time{} // after a crash, a file that is saved as open could no longer be passed over
 	s.unreadable[f.digest] = unreadableFile{Object: f.object(), cause: cause}
 }
 
