@@ -137,7 +137,7 @@ func (a *Archive) Describe() (*Report, []string) {
 
 // UnsentRows returns the sentence by which reports name the rows that the archive lacks.
 func (d *Domain) UnsentRows() string {
-	return fmt.Sprintf("%d rows of domain '%s' waited for a sink, a lookup or a consumer, and are not in the archive; no source delivers them again", d.Unsent, d.Cut.Domain)
+	return fmt.Sprintf("%d rows of domain '%s' waited for a sink or a consumer, and are not in the archive; no source delivers them again", d.Unsent, d.Cut.Domain)
 }
 
 // String tells where the group stood.

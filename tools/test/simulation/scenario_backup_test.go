@@ -274,7 +274,7 @@ func TestBackupPassesStuckEmittersAndCountsWhatItLacks(t *testing.T) {
 		began = time.Now()
 		lacking, report := c.backUp()
 		require.Less(t, time.Since(began), 12*time.Second)
-		require.Contains(t, report, "\nwarning: 1 rows of domain 'line' waited for a sink, a lookup or a consumer, and are not in the archive")
+		require.Contains(t, report, "\nwarning: 1 rows of domain 'line' waited for a sink or a consumer, and are not in the archive")
 		resume()
 		l.send(c.Nodes[0], 1, http.StatusAccepted)
 		l.arrivesOnce(2)
@@ -287,7 +287,7 @@ func TestBackupPassesStuckEmittersAndCountsWhatItLacks(t *testing.T) {
 		batch, err := consumer.Next(c.ctx)
 		c.must(err)
 		require.Equal(t, "[3]", batch.Record.Column(0).String())
-		require.Contains(t, c.restore("RESTORE DOMAIN line FROM 'x';", lacking), "\ngap: 1 rows of domain 'line' waited for a sink, a lookup or a consumer")
+		require.Contains(t, c.restore("RESTORE DOMAIN line FROM 'x';", lacking), "\ngap: 1 rows of domain 'line' waited for a sink or a consumer")
 	})
 }
 
