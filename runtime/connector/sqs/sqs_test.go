@@ -198,10 +198,10 @@ func TestAStopDeletesAllOfALargeCommit(t *testing.T) {
 		return ""
 	})
 	graph := &connectortest.Graph{Acknowledged: true, Outcome: func(string, int) (<-chan struct{}, error) { return committed, nil }}
-	window := &ack.Limit{Free: func() int64 { return 1 << 30 }}
-	window.Expect(time.Hour)
+	limit := &ack.Limit{Free: func() int64 { return 1 << 30 }}
+	limit.Expect(time.Hour)
 	source, err := OpenSource(t.Context(), connector.SourceConfig{
-		Client: clientOf(s), Source: &revision.SQSSource{Queue: "q", Instances: 1}, Window: window,
+		Client: clientOf(s), Source: &revision.SQSSource{Queue: "q", Instances: 1}, Limit: limit,
 		Delivery: revision.Delivery{Mode: revision.AckModeParallel, Window: ack.ElasticMax, AckTimeout: int64(time.Hour)},
 	})
 	require.NoError(t, err)
