@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -86,6 +87,9 @@ func TestKillsCountEachRecordOnce(t *testing.T) {
 				b.awaitCopies(t, ctx)
 				<-time.After(rand.N(40 * time.Millisecond))
 				require.NoError(t, p.kill())
+				if round == kills-1 {
+					b.expireMembers(t, ctx)
+				}
 				require.NoError(t, p.start())
 			}
 			b.broken.Store(false)
@@ -154,6 +158,22 @@ func startCountingBrokers(t *testing.T, options ...kfake.Opt) *countingBrokers {
 	require.NoError(t, err)
 	t.Cleanup(b.writer.Close)
 	return b
+}
+
+// expireMembers empties all groups. The fake broker starts no session timer for a member that is killed while it waits to
+// join, so that member would keep its partitions until the next rebalance.
+func (b *countingBrokers) expireMembers(t *testing.T, ctx context.Context) {
+	groups, err := kadm.NewClient(b.writer).DescribeGroups(ctx)
+	require.NoError(t, err)
+	for name, group := range groups {
+		request := kmsg.NewPtrLeaveGroupRequest()
+		request.Group = name
+		for _, member := range group.Members {
+			request.Members = append(request.Members, kmsg.LeaveGroupRequestMember{MemberID: member.MemberID})
+		}
+		_, err = request.RequestWith(ctx, b.writer)
+		require.NoError(t, err)
+	}
 }
 
 // orderRecord dates orders a second apart. Every few rounds have new tenants, whose branches must be saved too.
