@@ -9,7 +9,7 @@ import (
 // Format is the layout that this package writes, and Release the latest one whose state and definitions it may hold.
 const (
 	Format  = 1
-	Release = 4
+	Release = 5
 )
 
 // The cuts of a domain.

@@ -9,7 +9,7 @@ import (
 )
 
 // ReleaseOfBuild is the release that this build raises a cluster to.
-const ReleaseOfBuild = 4
+const ReleaseOfBuild = 5
 
 // firstClusterRelease is that of a state which names none.
 const firstClusterRelease = 2

@@ -17,7 +17,7 @@ import (
 const Fingerprint = "41e273eb26d0eabe31779ea97c5b2d915d49ed11e19ce64adf4f1286c5d283af"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
-const Contract = "0f64388ce69fbc2aa4b768c6f38d1bfa0cc9af336f2a082926fac635fc6615a2"
+const Contract = "41e273eb26d0eabe31779ea97c5b2d915d49ed11e19ce64adf4f1286c5d283af"
 
 // Bounds and timers of the transport.
 const (
