@@ -67,7 +67,6 @@ func (l *Copies) Copies(place nodestate.Place) replica.Copies {
 	found := replica.Copies{
 		Index: view.Position.Index, Exists: true, Born: c.Born, Owned: c.Owned, Reign: c.Reign, Changed: c.Changed, Holders: c.Holders,
 		Primary: entry.Primary, Replicas: entry.Replicas, Former: entry.Former, DomainBorn: d.Record.Born, DomainRevision: d.Record.Revision,
-		Mixed: !view.Raised(),
 	}
 	for _, ancestor := range view.AncestorsOf(c) {
 		found.Ancestors = append(found.Ancestors, replica.Source{Name: ancestor.Key.Name, Holders: ancestor.Holders})

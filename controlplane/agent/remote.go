@@ -24,7 +24,6 @@ func (a *Agent) Serve(hub *interconnect.Hub, called func(leader string)) error {
 
 func (a *Agent) answer(ctx context.Context, leader interconnect.Peer, request *Request) (*message.Compliance, error) {
 	status, err := a.Handle(ctx, leader.Node, *request)
-	status.Compiling = status.Compiling && leader.SameBuild // A leader of release 3 would refuse the answer.
 	if status.Fault != nil {
 		status.Outcome, err = (&record.Outcome{Faults: state.Faults(status.Fault)}).Encode()
 	}

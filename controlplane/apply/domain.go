@@ -18,6 +18,8 @@ import (
 type Domain struct {
 	// Upgrading tells that a node may still run the last release.
 	Upgrading bool
+	// BeforeRelease4 tells that a client has met a cluster without START RESUME, kept texts, and ACK PARALLEL for queues.
+	BeforeRelease4 bool
 
 	// creation is nil when the domain does not exist.
 	creation *statement.CreateDomain

@@ -55,7 +55,10 @@ type Restart struct {
 func NewPlan(f *File, present *Domain) (*Plan, error) {
 	p := &Plan{
 		Difference: document.Difference{Domain: f.Domain, Skipped: f.Skipped}, Present: present, file: f,
-		Prepared: &Domain{Upgrading: present.Upgrading, creation: cmp.Or(present.creation, f.creation), running: present.running, graph: present.graph, contents: maps.Clone(present.contents)},
+		Prepared: &Domain{
+			Upgrading: present.Upgrading, BeforeRelease4: present.BeforeRelease4,
+			creation: cmp.Or(present.creation, f.creation), running: present.running, graph: present.graph, contents: maps.Clone(present.contents),
+		},
 	}
 	if err := p.planDomain(f); err != nil {
 		return nil, err

@@ -85,6 +85,7 @@ func (f *File) rootOf(directory string, known [][]byte) ([]byte, error) {
 func (f *File) graph(prepared *Domain, versions numbering) (*registry.Candidate, error) {
 	options := registry.Options{DeriveQuiesce: true, Resources: registry.Resources{}, Paced: prepared.creation.Pace != nil}
 	options.Upgrading, options.Replaced = prepared.Upgrading, prepared.graph
+	options.SequentialQueues = prepared.BeforeRelease4
 	// Who is not shown the values cannot commit, but may plan.
 	options.Masked = slices.ContainsFunc(prepared.graph.Models(), registry.HasMask)
 	for name, roots := range prepared.contents {

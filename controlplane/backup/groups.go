@@ -140,8 +140,6 @@ func (p *Plan) obstacle(d *domainPlan, rewind record.Rewind) string {
 		return "the archive has no offsets of it"
 	case !d.resumes:
 		return "the restore does not resume the domain"
-	case !p.view().Raised():
-		return "the upgrade of this cluster is not finished"
 	}
 	return ""
 }

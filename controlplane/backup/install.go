@@ -89,8 +89,7 @@ func (r *restore) attempt(ctx context.Context, d *domainPlan) (again bool, _ err
 func (r *restore) write(ctx context.Context, d *domainPlan, p place, number int, copies *record.Copies) error {
 	archived := &d.from.Places[number]
 	meaning, _ := holdings.Renamed(p.Place, archived.Meaning, d.record.StartVersion, 0, 0, p.strandings())
-	piece := &nodestate.Piece{Fingerprint: meaning, At: nodestate.Position{Reign: copies.Reign, Write: 1}, Rewound: archived.Rewound, More: true}
-	piece.Restored = r.view().Raised() // until then, no emitter derives anything from a position
+	piece := &nodestate.Piece{Fingerprint: meaning, At: nodestate.Position{Reign: copies.Reign, Write: 1}, Rewound: archived.Rewound, Restored: true, More: true}
 	bytes := 0
 	send := func() error {
 		for _, node := range copies.Holders {

@@ -3,7 +3,6 @@ package backup
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync"
 	"time"
 
@@ -125,13 +124,6 @@ func (s *Service) obey(ctx context.Context, leader interconnect.Peer, order *mes
 	if order.Pin && len(places) > 0 {
 		s.pins.add(name, s.config.Store, places)
 	}
-	if !leader.SameBuild { // A leader of release 3 would refuse the answer, or take -1 for an offset.
-		report.Unsent = 0
-		report.Offsets = slices.DeleteFunc(report.Offsets, func(at message.GroupOffset) bool { return at.Next < 0 })
-		for i := range report.Offsets {
-			report.Offsets[i].TopicID = nil
-		}
-	}
 	return report, nil
 }
 
@@ -143,7 +135,7 @@ func (s *Service) read(_ context.Context, leader interconnect.Peer, q *message.C
 
 func (s *Service) order(ctx context.Context, node string, order *message.CutOrder) (*message.CutReport, error) {
 	if node == s.config.Self {
-		return s.obey(ctx, interconnect.Peer{Node: node, SameBuild: true}, order)
+		return s.obey(ctx, interconnect.Peer{Node: node}, order)
 	}
 	return interconnect.Call(ctx, s.hub, node, operation.BackupCut, order)
 }

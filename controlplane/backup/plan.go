@@ -149,11 +149,8 @@ func (p *Plan) add(ctx context.Context, from *archive.Domain, name string) error
 	}
 	d := &domainPlan{from: from, graph: graph, states: map[model.Key]int{}, resumes: p.statement.Resume && from.Running, record: record.Domain{
 		Name: name, Pace: declared.Pace, Placement: declared.Placement, StartVersion: from.StartVersion, Origin: (*record.SourceOrigin)(from.Origin),
-		Revision: from.Cut.Revision,
+		Revision: from.Cut.Revision, Text: apply.Renamed(from.Text, name),
 	}}
-	if p.view().Raised() {
-		d.record.Text = apply.Renamed(from.Text, name)
-	}
 	if from.StartVersion > 0 {
 		d.record.Status = record.DomainStatusStopped
 	}

@@ -46,7 +46,7 @@ func (p *Plan) restoresState(d *domainPlan) bool {
 // compareStream lets the ingestor of a stream compare its position with that of the archive, and returns what the domain may lack.
 func (p *Plan) compareStream(d *domainPlan, rewind record.Rewind) (gap string) {
 	gap = fmt.Sprintf("what consumer group '%s' has read of stream '%s' since the cut; the group does not go back", rewind.Reader.Group, rewind.Reader.Topic)
-	if rewind.Offsets == nil || !p.restoresState(d) || p.statement.Without == statement.RestoreOmissionSourceOffsets || !p.view().Raised() {
+	if rewind.Offsets == nil || !p.restoresState(d) || p.statement.Without == statement.RestoreOmissionSourceOffsets {
 		return gap
 	}
 	d.rewinds = append(d.rewinds, rewind)

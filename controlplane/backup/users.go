@@ -49,7 +49,7 @@ func restoredUser(a *archive.User, domains []archive.Cut) record.User {
 // users decides what becomes of those of the archive. The session of the sender outlives a change of its own password. It
 // fails with failure.ArchiveUnfit.
 func (p *Plan) users(view *state.View, sender *record.Execution) (*record.UserImport, error) {
-	change := &record.UserImport{Base: view.UserRevision, GrantsWait: view.Raised()}
+	change := &record.UserImport{Base: view.UserRevision, GrantsWait: true}
 	for i := range p.archive.Users {
 		u := restoredUser(&p.archive.Users[i], p.archive.Manifest.Domains)
 		before, exists := view.User(u.Name)

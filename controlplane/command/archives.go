@@ -112,10 +112,7 @@ func (l Leader) Paused(ctx context.Context, domain string, limit time.Duration, 
 	defer func() { _ = s.rollout().Release(ctx, id) }() // One that cannot be released ends with its lease.
 	draining, cancel := context.WithTimeout(ctx, limit+answerGrace)
 	defer cancel()
-	scope := pause.Scope{Domain: domain, Whole: true, Limit: max(limit, 1)}
-	if s.View().Raised() {
-		scope.Purpose = pause.Cut
-	}
+	scope := pause.Scope{Domain: domain, Whole: true, Limit: max(limit, 1), Purpose: pause.Cut}
 	if err := s.rollout().Pause(draining, id, scope); err != nil {
 		return false, err
 	}

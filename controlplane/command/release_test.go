@@ -1,7 +1,6 @@
 package command
 
 import (
-	"fmt"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -49,72 +48,32 @@ func TestNothingIsHandedOverBeforeTheRaise(t *testing.T) {
 	n.must("s", "d", relocate)
 }
 
-func TestTextsAndNewShortFormsWaitForTheRaise(t *testing.T) {
-	n, upgrade := startUpgrading(t)
+func TestWhatTheLastReleaseHasWorksBeforeTheRaise(t *testing.T) {
+	n, _ := startUpgrading(t)
 	n.must("s", "", "CREATE DOMAIN d;")
 	const rows = "CREATE RELAY rows (n I64, m I64) WITH MATERIALIZED STATE LAST BY TIMESTAMP;"
-	n.must("s", "d", rows)
-	later := []string{
-		"ALTER DOMAIN SET TEXT '" + rows + "';", "CREATE EMITTER e FROM rows TO CLIENT;", "CREATE JUNCTION p FROM rows INTO p SET x = pi();",
-		"CREATE JUNCTION j FROM rows USING MATERIALIZED STATE rows DEFAULT {n = 0} INTO j SET x = relay_state.rows.n;",
-	}
-	for _, text := range later {
-		_, err := n.run("s", "d", text)
-		require.ErrorIs(t, err, failure.CodeReleasePending, text)
-	}
-	upgrade()
-	for _, text := range later {
-		n.must("s", "d", text)
-	}
-}
-
-func TestNewWindowsAndJoinsWaitForTheRaise(t *testing.T) {
-	n, upgrade := startUpgrading(t)
-	n.must("s", "", "CREATE DOMAIN d;")
-	n.must("s", "d", "CREATE RELAY rows (n I64);")
-	var later []string
-	for i, window := range [][2]string{
-		{"ALL EMIT EACH 1s", "count(*)"}, {"DAY", "count(*)"}, {"1m", "approx_count_distinct(n)"}, {"1m", "approx_percentile(n, 50)"}, {"1m", "corr(n, n)"}, {"1m", "covar_samp(n, n)"},
-	} {
-		later = append(later, fmt.Sprintf("CREATE WINDOW PROCESSOR w%d FROM rows WIDTH %s INTO w%[1]d SET x = %[3]s;", i, window[0], window[1]))
-		_, err := n.run("s", "d", later[i])
-		require.ErrorIs(t, err, failure.CodeReleasePending, later[i])
-	}
-	n.must("s", "d", "CREATE RELAY others (n I64);")
 	for _, text := range []string{
-		"CREATE JOIN j FROM rows WITH others ON n = right.n MATCH LATEST ON MISSING DROP INTO j;",
+		rows, "ALTER DOMAIN SET TEXT '" + rows + "';", "START RESUME;", "STOP;", "CREATE RELAY others (n I64);",
+		"CREATE JUNCTION j FROM rows USING MATERIALIZED STATE rows DEFAULT {n = 0} INTO j SET x = relay_state.rows.n;",
+		"CREATE JOIN joined FROM rows WITH others ON n = right.n MATCH LATEST ON MISSING DROP INTO joined;",
 		"CREATE WINDOW PROCESSOR newest FROM rows WIDTH ALL LATEST BY n EMIT EACH 1s INTO newest SET x = count(*);",
-		"DROP JOIN j;",
+		"CREATE WINDOW PROCESSOR daily FROM rows WIDTH DAY INTO daily SET x = corr(n, m);",
 	} {
-		later = append(later, text)
-		_, err := n.run("s", "d", text)
-		require.ErrorIs(t, err, failure.CodeReleasePending, text)
-	}
-	upgrade()
-	for _, text := range later {
 		n.must("s", "d", text)
 	}
 }
 
-func TestQueuesStayAsReleasedBeforeTheRaise(t *testing.T) {
-	n, upgrade := startUpgrading(t)
+func TestOnlyANewQueueIsReadInParallelAlsoBeforeTheRaise(t *testing.T) {
+	n, _ := startUpgrading(t)
 	n.must("s", "", "CREATE DOMAIN d;")
 	n.must("s", "d", "CREATE CLIENT c TYPE RABBITMQ CONFIG {'addr' = 'amqp://127.0.0.1:1'};")
 	ingestor := func(name, mode, route string) string {
 		return "CREATE OR REPLACE INGESTOR " + name + " FROM RABBITMQ c QUEUE q " + mode + " DECODE JSON (n I64) INTO " + name + "_rows " + route + ";"
 	}
-	n.must("s", "d", ingestor("old", "", ""))
-	n.must("s", "d", "ALTER INGESTOR old SET FROM RABBITMQ c QUEUE other;")
-	later := []string{
+	for _, text := range []string{
+		ingestor("old", "MODE ACK SEQUENTIAL ON QUIESCE SUSPEND", ""), "ALTER INGESTOR old SET FROM RABBITMQ c QUEUE other;", ingestor("old", "", ""),
 		ingestor("parallel", "MODE ACK PARALLEL ON QUIESCE SUSPEND", ""), ingestor("keyed", "", "SET k = metadata.routing_key"),
-		"CREATE EMITTER e FROM old_rows TO RABBITMQ c QUEUE q ENCODE JSON INVOKE write_exchange('x');",
-	}
-	for _, text := range later {
-		_, err := n.run("s", "d", text)
-		require.ErrorIs(t, err, failure.CodeReleasePending, text)
-	}
-	upgrade()
-	for _, text := range append(later, ingestor("old", "", "")) {
+	} {
 		n.must("s", "d", text)
 	}
 	d, err := n.service.View().Domain("d")

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"nervix/controlplane/access/user"
-	"nervix/controlplane/registry"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
@@ -114,9 +113,6 @@ func (s *Service) execute(ctx context.Context, r *Request) (*Result, error) {
 	if err := s.hear(r.Session); err != nil {
 		return nil, err
 	}
-	if !s.View().Raised() {
-		r.Statement = registry.Sequential(r.Statement)
-	}
 	e, err := s.execution(ctx, r)
 	if err != nil {
 		return nil, err
@@ -142,9 +138,6 @@ func (s *Service) execute(ctx context.Context, r *Request) (*Result, error) {
 func (s *Service) fresh(ctx context.Context, r *Request, e *record.Execution) (*Result, error) {
 	if err := s.View().Timely(e.Reference, s.now()); err != nil {
 		return nil, err
-	}
-	if start, is := r.Statement.(*statement.StartDomain); is && start.Resume && !s.View().Raised() {
-		return nil, s.View().Require("START RESUME") // The log would refuse it too, but by the name of a field.
 	}
 	if err := s.config.Writable(); err != nil {
 		return nil, err

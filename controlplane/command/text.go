@@ -14,7 +14,7 @@ import (
 )
 
 func (r router) VisitSetDomainText(m *statement.SetDomainText) route {
-	if err := cmp.Or(r.s.View().Require(m.Form()), apply.Keepable(r.e.Domain, m.Text)); err != nil {
+	if err := apply.Keepable(r.e.Domain, m.Text); err != nil {
 		return route{refusal: err}
 	}
 	return route{decision: r.s.keepText}

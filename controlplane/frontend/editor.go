@@ -83,7 +83,7 @@ func (c *conversation) Plan(ctx context.Context, text, domain string) (wire.Resu
 		revision, kept = d.Record.Revision, d.Record.Text
 	}
 	planned := plan.Document(revision)
-	if view.Raised() && access.Holds(view, c.peer.User, statement.RightChange, file.Domain) {
+	if access.Holds(view, c.peer.User, statement.RightChange, file.Domain) {
 		plan.AddKeep(planned, kept)
 	}
 	encoded, err := encode(planned)

@@ -100,16 +100,8 @@ func (s *Server) ask(ctx context.Context, subject message.Subject) []inspect.Rea
 	return slices.DeleteFunc(readings, func(r inspect.Reading) bool { return r.Readings == nil })
 }
 
-func (s *Server) answerReadings(ctx context.Context, from interconnect.Peer, subject *message.Subject) (*message.Readings, error) {
-	answer, err := s.readings(ctx, *subject)
-	for i := 0; !from.SameBuild && err == nil && i < len(answer.Nodes); i++ { // A node of release 3 would refuse the answer.
-		answer.Nodes[i].Skipped = 0
-		answer.Nodes[i].Window = nil
-		if a := answer.Nodes[i].Activity; a != nil {
-			a.Awaiting = 0
-		}
-	}
-	return answer, err
+func (s *Server) answerReadings(ctx context.Context, _ interconnect.Peer, subject *message.Subject) (*message.Readings, error) {
+	return s.readings(ctx, *subject)
 }
 
 // readings returns what this node knows of a subject.

@@ -23,14 +23,11 @@ type Move struct {
 // Batch is the moves that share one pause: those of all partitions of a branch, or a single other one.
 type Batch []Move
 
-// batches joins moves at the place of the first one. A leader of release 3 takes only one destination in a pause.
-func (c Cluster) batches(moves []Move) (all []Batch) {
-	places := map[[3]string]int{}
+// batches joins moves at the place of the first one.
+func batches(moves []Move) (all []Batch) {
+	places := map[[2]string]int{}
 	for _, m := range moves {
-		pause := [3]string{m.Domain, m.Branch}
-		if !c.View.Raised() {
-			pause[2] = m.To
-		}
+		pause := [2]string{m.Domain, m.Branch}
 		if at, begun := places[pause]; begun && m.Branch != "" {
 			all[at] = append(all[at], m)
 		} else {
@@ -125,7 +122,7 @@ func (c Cluster) plan(domains []*state.Domain, movesOf func(*state.Domain, sched
 		}
 		scheduler.Load(next, load)
 	}
-	return c.batches(all), nil
+	return batches(all), nil
 }
 
 // Account lists moves with their results. The zero value has none.

@@ -28,8 +28,10 @@ type Options struct {
 	Forbidden func(domain string) bool
 	// Resources are those of the domain.
 	Resources Resources
-	// Upgrading refuses the functions and the metadata that a node of the last release lacks, and keeps to its defaults.
+	// Upgrading refuses what a node of the last release lacks.
 	Upgrading bool
+	// SequentialQueues gives every queue without MODE the mode ACK SEQUENTIAL, as servers before release 4 do.
+	SequentialQueues bool
 	// Replaced is the graph whose place the result is to take, where that is not the base. Its ingestors keep their modes.
 	Replaced *Graph
 	// Paced tells that the clock of the domain is paced, so that ingestors need event times.

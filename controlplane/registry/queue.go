@@ -34,7 +34,7 @@ func SourceOf(m model.Model) model.Source {
 // closeMode chooses the mode that a statement has left open, in the new source of an ingestor.
 func (b *batch) closeMode(key model.Key, source model.Source) {
 	mode, parallel := queueMode(source)
-	if mode == nil || b.options.Upgrading {
+	if mode == nil || b.options.SequentialQueues {
 		return
 	}
 	for _, find := range []func(model.Key) (model.Model, bool){b.models.find, cmp.Or(b.options.Replaced, b.base).Find} {
@@ -57,19 +57,6 @@ func HasDefaultMode(m model.Model) bool {
 	}
 	usual, usualParallel := grammar.DefaultQueueMode()
 	return mode.Equal(&usual) && usualParallel.Equal(*parallel)
-}
-
-// Sequential returns a statement as release 3 reads its text: with ACK SEQUENTIAL for a mode that it leaves open.
-func Sequential(s statement.Statement) statement.Statement {
-	switch s := s.(type) {
-	case *statement.CreateModel:
-		closed := *s
-		closed.OpenMode = false
-		return &closed
-	case *statement.AlterModel:
-		return withClosedModes(s, func(model.Source) {})
-	}
-	return s
 }
 
 // withClosedModes returns a copy of an ALTER, after choose has seen each source whose mode was open.

@@ -58,26 +58,16 @@ func TestARaiseCoversEveryMemberAndIsKept(t *testing.T) {
 	require.Equal(t, ReleaseOfBuild, crashed.machine.View().Release())
 }
 
-func TestASnapshotHasTheStampOfRelease3UntilTheRaise(t *testing.T) {
+func TestASnapshotHasTheStampOfTheLastReleaseUntilTheRaise(t *testing.T) {
 	l := prepared(t)
 	stamp := func() string {
 		stamp, err := readBytes(bufio.NewReader(bytes.NewReader(l.bytes())), maxFormatBytes)
 		require.NoError(t, err)
 		return string(stamp)
 	}
-	require.Equal(t, "1:3451c421ecd817d9a22cc3d45570888150a43c5dd6274cf78a908e297e0d1b78", stamp())
+	require.Equal(t, "1:fbd7a1f82cf9745a23eccf9b1dcfadcef3ee9367eead23d772bc95cb45a6399e", stamp())
 	l.ok(&record.RaiseRelease{Release: ReleaseOfBuild})
 	require.Equal(t, "1:"+record.Fingerprint, stamp())
-}
-
-func TestNothingNewerIsPermittedBeforeTheRaise(t *testing.T) {
-	l := prepared(t)
-	newer := &record.FinishRewind{}
-	require.NoError(t, l.machine.View().Permits(&record.Reassignment{Premises: l.machine.View().Premises(1)}))
-	require.NoError(t, l.machine.View().Permits(&record.RaiseRelease{}))
-	require.ErrorIs(t, l.machine.View().Permits(newer), failure.CodeReleasePending)
-	l.ok(&record.RaiseRelease{Release: ReleaseOfBuild})
-	require.NoError(t, l.machine.View().Permits(newer))
 }
 
 func TestAFailoverIsStaleOnceItsPremisesHaveChanged(t *testing.T) {

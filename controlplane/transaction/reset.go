@@ -71,7 +71,7 @@ func (s effectStep) VisitResetState(m *statement.ResetState) error {
 		First: s.at, Last: s.at, Kind: record.StepKindReset, Subject: scope + " of " + m.Processor, Change: &quiesce.Result{Purged: []model.Key{key}},
 		Effect: &record.Relocation{Domain: s.domain.Name, Base: s.plan.Base, Nodes: next.Nodes},
 	}
-	if s.domain.Status == record.DomainStatusRunning && s.in.View.Raised() {
+	if s.domain.Status == record.DomainStatusRunning {
 		step.Level, step.Change.Level, step.Change.Scope.Nodes = model.LevelEntityPause, model.LevelEntityPause, []model.Key{key}
 	}
 	s.add(step, record.Outcome{Lines: []string{fmt.Sprintf("reset %s of wasm processor '%s' in domain '%s'%s", scope, m.Processor, s.domain.Name, when)}})

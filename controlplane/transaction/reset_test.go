@@ -24,7 +24,7 @@ func resetOf(tenant int) string {
 }
 
 func TestResetsAreEffectsOnTheSchedule(t *testing.T) {
-	raised := view(t, guestGraph, &record.RaiseRelease{Release: state.ReleaseOfBuild})
+	stored := view(t, guestGraph)
 	plan := func(v *state.View, text string) (*Plan, error) {
 		return Compute(inputs(v, false), "d", registrytest.Statements(t, text))
 	}
@@ -32,7 +32,7 @@ func TestResetsAreEffectsOnTheSchedule(t *testing.T) {
 		nodes := step.Effect.(*record.Relocation).Nodes
 		return scheduler.Find(&record.DomainSchedule{Nodes: nodes}, model.Key{Kind: model.KindWasmProcessor, Name: "g"}).Resets
 	}
-	p, err := plan(raised, "START;"+resetOf(1)+resetOf(2)+resetOf(1)+"RESET WASM PROCESSOR g STATE FOR ALL BRANCHES; STOP; CREATE RESOURCE more;")
+	p, err := plan(stored, "START;"+resetOf(1)+resetOf(2)+resetOf(1)+"RESET WASM PROCESSOR g STATE FOR ALL BRANCHES; STOP; CREATE RESOURCE more;")
 	require.NoError(t, err)
 	var levels []string
 	for _, step := range p.Steps {
@@ -51,9 +51,9 @@ func TestResetsAreEffectsOnTheSchedule(t *testing.T) {
 	for tenant := range keptResets + 1 {
 		many.WriteString(resetOf(tenant))
 	}
-	_, err = plan(raised, many.String())
+	_, err = plan(stored, many.String())
 	require.ErrorIs(t, err, failure.CodeTooManyResets, "a stopped domain has carried out none")
-	p, err = plan(raised, "START;"+many.String())
+	p, err = plan(stored, "START;"+many.String())
 	require.NoError(t, err)
 	require.Len(t, resets(p.Steps[len(p.Steps)-1]), keptResets)
 }

@@ -9,7 +9,6 @@ import (
 	"nervix/controlplane/registry/target"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/transaction/topology"
-	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/statement"
@@ -40,9 +39,6 @@ type rewinds struct {
 func (s *simulation) rewind(first int, run []statement.Statement, graph *registry.Graph, placed *record.DomainSchedule) (r rewinds, _ error) {
 	for i, each := range run {
 		m := each.(*statement.RewindIngestor)
-		if !s.in.View.Raised() {
-			return r, &failure.ReleasePending{Feature: m.Form()}
-		}
 		if err := target.Rewind(graph, m); err != nil {
 			return r, err
 		}

@@ -9,8 +9,6 @@ import (
 
 	"nervix/controlplane/registry/registrytest"
 	"nervix/controlplane/scheduler"
-	"nervix/controlplane/state"
-	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/record"
 )
@@ -28,8 +26,8 @@ CREATE WINDOW PROCESSOR present FROM shops WIDTH ALL LATEST BY id EMIT EACH 1s I
 )
 
 func planCapturing(t *testing.T, text string) (*Plan, error) {
-	raised := view(t, capturing, &record.RaiseRelease{Release: state.ReleaseOfBuild})
-	return Compute(inputs(raised, false), "d", registrytest.Statements(t, text))
+	stored := view(t, capturing)
+	return Compute(inputs(stored, false), "d", registrytest.Statements(t, text))
 }
 
 func TestARewindIsOneChangeWithTheModelsBeforeIt(t *testing.T) {
@@ -59,7 +57,7 @@ func TestARewindIsOneChangeWithTheModelsBeforeIt(t *testing.T) {
 	require.Nil(t, rewind(5, "orders"), "it ends with the offsets")
 
 	statements := registrytest.Statements(t, text)
-	in := inputs(view(t, capturing, &record.RaiseRelease{Release: state.ReleaseOfBuild}), true)
+	in := inputs(view(t, capturing), true)
 	draft, err := NewDraft(in, "d", nil)
 	require.NoError(t, err)
 	for i, each := range statements {
@@ -82,20 +80,6 @@ func TestRewindsThatAreRefused(t *testing.T) {
 	} {
 		_, err := planCapturing(t, text)
 		require.ErrorContains(t, err, want)
-	}
-	for _, text := range []string{
-		"CREATE INGESTOR i FROM KAFKA log TOPIC t OFFSET BY DOMAIN DECODE JSON (id I64) INTO i; REWIND INGESTOR i;",
-		"CREATE INGESTOR i FROM KAFKA log TOPIC t OFFSET BY DOMAIN DECODE JSON (id I64) TIMESTAMP AT metadata.timestamp INTO i;",
-		"CREATE INGESTOR i FROM POSTGRES db PUBLICATION p SLOT s DECODE JSON (id I64) INTO i;",
-		"CREATE CLIENT disk TYPE FOLDER CONFIG {'path' = '/a'}; CREATE INGESTOR i FROM FILES ON FOLDER disk LOCATION 'a' DECODE JSON (id I64) INTO i;",
-		"CREATE SCHEMA s (id I64); CREATE CODEC c FROM PARQUET TO SCHEMA s;",
-		"CREATE RELAY r (id I64); CREATE EMITTER e FROM r TO KAFKA log TOPIC t EXACTLY ONCE USING TOPIC p ENCODE JSON;",
-		"CREATE RELAY r (id I64); CREATE EMITTER e FROM r TO KAFKA log TOPIC t ENCODE JSON INVOKE write_key(row_id());",
-		"CREATE RELAY r (id I64); CREATE JOIN j FROM r WITH POSTGRES db TABLE t KEY {'id' = id} DECODE JSON (n I64) ON MISSING DROP INTO joined;",
-	} {
-		clients, _, _ := strings.Cut(capturing, "\n")
-		_, err := Compute(inputs(view(t, clients), false), "d", registrytest.Statements(t, text))
-		require.ErrorIs(t, err, failure.CodeReleasePending, text)
 	}
 }
 

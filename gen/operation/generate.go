@@ -41,7 +41,11 @@ func Generate(root string) error {
 	if err != nil {
 		return err
 	}
-	text, err := render(file, records, released)
+	number, err := spec.BuildRelease(root)
+	if err != nil {
+		return err
+	}
+	text, err := render(file, records, number, released)
 	if err != nil {
 		return err
 	}
@@ -61,8 +65,9 @@ func load(root string) (spec.File[contract], map[string]record.Outline, error) {
 	return file, records, err
 }
 
-// fingerprint fills in the defaults of a spec, checks it, and returns the digest of all that it declares.
-func fingerprint(file *spec.File[contract], records map[string]record.Outline) (string, error) {
+// fingerprint fills in the defaults of a spec, checks it, and returns the digest of all that it declares. The digest covers
+// the release too, because nodes recognise an upgraded peer by it, also if the release has added no record.
+func fingerprint(file *spec.File[contract], records map[string]record.Outline, number int) (string, error) {
 	file.Content.fillDefaults()
 	if err := check(*file, records); err != nil {
 		return "", err
@@ -74,11 +79,11 @@ func fingerprint(file *spec.File[contract], records map[string]record.Outline) (
 	for _, name := range append([]string{messages}, file.Content.Carries...) {
 		covered = append(covered, records[name].Fingerprint...)
 	}
-	return fmt.Sprintf("%x", blake3.Sum256(covered)), nil
+	return fmt.Sprintf("%x", blake3.Sum256(fmt.Append(covered, number))), nil
 }
 
-func render(file spec.File[contract], records map[string]record.Outline, released release) ([]byte, error) {
-	build, err := fingerprint(&file, records)
+func render(file spec.File[contract], records map[string]record.Outline, number int, released release) ([]byte, error) {
+	build, err := fingerprint(&file, records, number)
 	if err != nil {
 		return nil, err
 	}

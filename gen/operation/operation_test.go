@@ -38,7 +38,7 @@ func editedAfter(t *testing.T, released release, from, to string) (string, error
 	text, err := render(file, map[string]record.Outline{
 		messages: {Fingerprint: edit("message shapes"), Structs: []string{"A", "B"}},
 		"log":    {Fingerprint: edit("log shapes")},
-	}, released)
+	}, len(edit("the release")), released)
 	return string(text), err
 }
 
@@ -60,6 +60,7 @@ func TestFingerprintCoversOperationsAndShapes(t *testing.T) {
 		return regexp.MustCompile(`[0-9a-f]{64}`).FindString(text)
 	}
 	base := fingerprint("", "")
+	require.NotEqual(t, base, fingerprint("the release", "the next release"))
 	require.Equal(t, base, fingerprint("Asks.", "Inquires."))
 	for from, to := range map[string]string{
 		"name: ask": "name: beg", "form: request": "form: delivery", "[A, B]": "[B, A]", "limit_kib: 4": "limit_kib: 3",

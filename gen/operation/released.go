@@ -51,7 +51,7 @@ func Keep(root string, number int) error {
 	if err != nil {
 		return err
 	}
-	digest, err := fingerprint(&file, records)
+	digest, err := fingerprint(&file, records, number)
 	if err != nil {
 		return err
 	}

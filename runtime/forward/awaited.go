@@ -229,7 +229,7 @@ func (p *Port) hear(_ context.Context, from interconnect.Peer, report *message.R
 	for _, number := range report.Held {
 		var rows bits
 		if found := find(number); found != nil {
-			if from.SameBuild && len(answer.Hurried) < mostHurried && (len(a.slots) >= crowded || ack.Shares(found.shares).Hurried()) {
+			if len(answer.Hurried) < mostHurried && (len(a.slots) >= crowded || ack.Shares(found.shares).Hurried()) {
 				answer.Hurried = append(answer.Hurried, number)
 			}
 			if rows = found.abandoned(); rows == nil {

@@ -75,6 +75,11 @@ func (w *world) serveAsLastRelease(requests *atomic.Int32) io.Closer {
 	return server
 }
 
+// grownOrder stands for a record with a value in a field that the last release lacks.
+type grownOrder struct{ *message.Order }
+
+func (grownOrder) Unreleased() string { return "Order.Later" }
+
 func TestAPeerOfTheLastReleaseIsSentNothingNewer(t *testing.T) {
 	simulate(t, func(w *world) {
 		var raised atomic.Bool
@@ -90,7 +95,9 @@ func TestAPeerOfTheLastReleaseIsSentNothingNewer(t *testing.T) {
 		later.Unreleased = true
 
 		require.NoError(w, send(operation.DomainOrder, message.Order{Busy: true}))
-		require.ErrorIs(w, send(operation.DomainOrder, message.Order{Pause: message.Pause{Cut: true}}), failure.CodeReleasePending)
+		grown := &operation.Request[grownOrder, *message.Compliance]{Operation: operation.DomainOrder.Operation}
+		_, err := interconnect.Call(context.Background(), a.Hub, "x", grown, grownOrder{&message.Order{}})
+		require.ErrorIs(w, err, failure.CodeReleasePending)
 		require.ErrorIs(w, send(&later, message.Order{}), failure.CodeReleasePending)
 		raised.Store(true)
 		require.ErrorIs(w, send(operation.DomainOrder, message.Order{}), failure.CodeWireContractMismatch)

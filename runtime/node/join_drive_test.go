@@ -222,7 +222,7 @@ func (j *joining) split(count int) (heirs []*joining) {
 	for i := range parts {
 		parts[i] = partition.Part{Number: i, Count: count}
 	}
-	dealer := dealer.New(nodestate.Place{}, "by_tenant", parts, false)
+	dealer := dealer.New(nodestate.Place{}, "by_tenant", parts)
 	for _, section := range j.chain {
 		require.NoError(j.t, dealer.Add(section.Bytes))
 	}

@@ -178,7 +178,7 @@ func TestHeirsGoOnWithTheTotalsOfTheirBranches(t *testing.T) {
 	d := drive(t, plan)
 	d.env.Saves = true
 	parts := []partition.Part{{Number: 0, Count: heirs}, {Number: 1, Count: heirs}, {Number: 2, Count: heirs}}
-	dealer := dealer.New(nodestate.Place{}, "by_tenant", parts, false)
+	dealer := dealer.New(nodestate.Place{}, "by_tenant", parts)
 	write := func(whole bool) {
 		changes, err := d.task.Saved().Capture(t.Context(), whole)
 		require.NoError(t, err)

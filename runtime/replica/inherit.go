@@ -16,8 +16,8 @@ import (
 // its node. Each still fences and chooses for itself, and uses its share only if that comes from the copy that it has chosen.
 // A node deals one copy at a time, because a Dealer has all of it in memory.
 
-// Deal begins to divide the chain of a place among partitions of one count. mixed is Copies.Mixed.
-type Deal func(source nodestate.Place, heirs []partition.Part, mixed bool) Dealer
+// Deal begins to divide the chain of a place among partitions of one count.
+type Deal func(source nodestate.Place, heirs []partition.Part) Dealer
 
 // Dealer gets all sections of a chain in order, and then gives those of each heir. Add fails with failure.CorruptRecord.
 type Dealer interface {
@@ -40,12 +40,12 @@ type share struct {
 }
 
 // divide reads a copy once, and gives each heir its share.
-func (deal Deal) divide(of heldCopy, mixed bool, read func(uint64) (*nodestate.Piece, error), heirs []nodestate.Place, give func(int, nodestate.Piece) error) error {
+func (deal Deal) divide(of heldCopy, read func(uint64) (*nodestate.Piece, error), heirs []nodestate.Place, give func(int, nodestate.Piece) error) error {
 	parts := make([]partition.Part, len(heirs))
 	for i, heir := range heirs {
 		_, parts[i] = partition.Parse(heir.Name)
 	}
-	dealer := deal(of.source, parts, mixed)
+	dealer := deal(of.source, parts)
 	var write nodestate.Piece
 	err := pieces(of.at, read, func(piece *nodestate.Piece) error {
 		write.Fingerprint, write.Rewound, write.Restored = piece.Fingerprint, piece.Rewound, piece.Restored
@@ -65,7 +65,7 @@ func (deal Deal) divide(of heldCopy, mixed bool, read func(uint64) (*nodestate.P
 }
 
 // inherit returns the share of the reign in the copy of an ancestor.
-func (s *succession) inherit(ctx context.Context, c Copies, of heldCopy, read func(uint64) (*nodestate.Piece, error)) (*nodestate.Piece, error) {
+func (s *succession) inherit(ctx context.Context, of heldCopy, read func(uint64) (*nodestate.Piece, error)) (*nodestate.Piece, error) {
 	n := s.node
 	s.update(func() { s.inheritsFrom = of.from })
 	defer s.update(func() { s.inheritsFrom = "" })
@@ -76,7 +76,7 @@ func (s *succession) inherit(ctx context.Context, c Copies, of heldCopy, read fu
 		return nil, context.Cause(ctx)
 	}
 	if s.shareOf(of) == nil {
-		if err := s.dealOut(ctx, c, of, read); err != nil {
+		if err := s.dealOut(ctx, of, read); err != nil {
 			return nil, err
 		}
 	}
@@ -88,7 +88,7 @@ func (s *succession) inherit(ctx context.Context, c Copies, of heldCopy, read fu
 }
 
 // dealOut leaves a share with this reign, and with the others of this node that may need one. The caller has the turn to deal.
-func (s *succession) dealOut(ctx context.Context, c Copies, of heldCopy, read func(uint64) (*nodestate.Piece, error)) error {
+func (s *succession) dealOut(ctx context.Context, of heldCopy, read func(uint64) (*nodestate.Piece, error)) error {
 	n := s.node
 	heirs, places := []*Reign{s.Reign}, []nodestate.Place{s.place}
 	for _, r := range n.open() {
@@ -96,7 +96,7 @@ func (s *succession) dealOut(ctx context.Context, c Copies, of heldCopy, read fu
 			heirs, places = append(heirs, r), append(places, r.place)
 		}
 	}
-	err := s.deal.divide(of, c.Mixed, func(offset uint64) (*nodestate.Piece, error) {
+	err := s.deal.divide(of, func(offset uint64) (*nodestate.Piece, error) {
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
 		}
@@ -172,7 +172,7 @@ func (n *Node) Inherit(partitions []nodestate.Place, deal Deal, damaged func(err
 	}
 	for of, places := range heirs {
 		read := func(offset uint64) (*nodestate.Piece, error) { return store.Read(of.source, offset) }
-		err := deal.divide(of, false, read, places, func(heir int, write nodestate.Piece) error {
+		err := deal.divide(of, read, places, func(heir int, write nodestate.Piece) error {
 			write.At = nodestate.Position{Reign: n.config.Log.Copies(places[heir]).Reign, Write: 1}
 			return store.Put(places[heir], &write)
 		})

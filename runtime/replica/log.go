@@ -32,8 +32,6 @@ type Copies struct {
 	DomainBorn, DomainRevision uint64
 	// Ancestors are what a new partition was split from, the nearest first. Changed counts their changes too.
 	Ancestors []Source
-	// Mixed tells that a node of the last release may come to own the place.
-	Mixed bool
 }
 
 // Source is a place of the same step that a reign may take its state from.

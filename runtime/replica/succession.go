@@ -208,7 +208,7 @@ func (s *succession) take(ctx context.Context, c Copies, from string, at nodesta
 	}
 	chain := func(pass func(*nodestate.Piece) error) error { return pieces(at, read, pass) }
 	if s.source != s.place {
-		own, err := s.inherit(ctx, c, heldCopy{s.source, from, at}, read)
+		own, err := s.inherit(ctx, heldCopy{s.source, from, at}, read)
 		if err != nil {
 			return err
 		}

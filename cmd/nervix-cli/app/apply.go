@@ -116,7 +116,7 @@ func (r *applying) apply(ctx context.Context, session *applier.Session, file *ap
 	}
 	obstacle := ""
 	if r.keepState && plan.Resumable() {
-		if plan.Present.Upgrading {
+		if plan.Present.BeforeRelease4 {
 			obstacle = ", and START RESUME needs release 4 on every node"
 		} else {
 			plan.Resume()

@@ -11,6 +11,7 @@ import (
 
 	"nervix/cmd/nervix-cli/output"
 	"nervix/controlplane/apply"
+	"nervix/controlplane/archive"
 	"nervix/controlplane/client"
 	"nervix/generated/document"
 	"nervix/generated/failure"
@@ -38,25 +39,23 @@ func (s *Session) Plan(ctx context.Context, f *apply.File) (*apply.Plan, error) 
 	if err != nil {
 		return nil, err
 	}
-	raised, err := s.raised(ctx)
+	release, err := s.release(ctx)
 	if err != nil {
 		return nil, err
 	}
-	present.Upgrading = !raised
+	present.Upgrading = release < archive.Release
+	present.BeforeRelease4 = release < 4
 	return apply.NewPlan(f, present)
 }
 
-// release is that of this build. It is the first with START RESUME, and with ACK PARALLEL for queues.
-const release = 4
-
-// raised reports whether every node runs it.
-func (s *Session) raised(ctx context.Context) (bool, error) {
+// release returns the release of the cluster.
+func (s *Session) release(ctx context.Context) (uint64, error) {
 	var status document.ClusterStatus
 	err := s.document(ctx, &statement.ShowClusterStatus{Format: statement.FormatJson}, &status)
 	if errors.Is(err, failure.CodeSyntax) { // Releases 1 and 2 have no such document.
-		return false, nil
+		return 2, nil
 	}
-	return status.Release >= release, err
+	return status.Release, err
 }
 
 // countRelays adds the rows of the materialized relays that a plan discards, where the server tells them.
@@ -145,7 +144,7 @@ func (s *Session) commit(ctx context.Context, p *apply.Plan, preview *session.Pr
 // Keep stores the text of a plan whose changes are made. It does nothing where the text is there already, where the
 // user may not see it, and before every node knows texts.
 func (s *Session) Keep(ctx context.Context, p *apply.Plan) error {
-	if p.Present.Upgrading {
+	if p.Present.BeforeRelease4 {
 		return nil
 	}
 	domain, text := p.Difference.Domain, p.Text()

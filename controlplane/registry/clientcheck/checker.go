@@ -57,7 +57,7 @@ func (c Checker) faults(graph *registry.Graph, m model.Model, report *violation.
 	if !is {
 		return nil
 	}
-	faults := slices.Concat(s.unfitClient(graph), s.unfitCatalog(graph), s.unfitTopics(report.Upgrading), s.unfitNames(graph))
+	faults := slices.Concat(s.unfitClient(graph), s.unfitCatalog(graph), s.unfitTopics(), s.unfitNames(graph))
 	if !report.Provisional {
 		faults = append(faults, c.sharedIDs(graph, s)...)
 	}

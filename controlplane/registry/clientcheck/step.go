@@ -158,8 +158,8 @@ func (s step) topics() []catalogue.External {
 	return topics
 }
 
-// unfitTopics returns why the system never takes the topics of the step. upgrading tells that a node may know only single ones.
-func (s step) unfitTopics(upgrading bool) (faults []failure.Placed) {
+// unfitTopics returns why the system never takes the topics of the step.
+func (s step) unfitTopics() (faults []failure.Placed) {
 	if s.Topic == nil {
 		return nil
 	}
@@ -172,8 +172,6 @@ func (s step) unfitTopics(upgrading bool) (faults []failure.Placed) {
 			reason = "names '" + topic.Name + "' twice"
 		case pattern && s.kafka.ConsumerGroup == nil:
 			reason = "may hold * only with OFFSET BY CONSUMER GROUP; with OFFSET BY DOMAIN, list the topics"
-		case upgrading && (pattern || i > 0):
-			return append(faults, &failure.ReleasePending{Feature: "a list or pattern of Kafka topics", Place: place})
 		}
 		if reason != "" {
 			faults = append(faults, &failure.UnfitTopic{Clause: topic.Clause, Reason: reason, Place: place})

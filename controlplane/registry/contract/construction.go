@@ -241,7 +241,7 @@ func (r *resolver) invoke(path string, invocations []model.Invocation, s *site, 
 			r.report.Add(path, &failure.UnsupportedInvokeContext{Sink: "headers " + s.node})
 		case !called.Headers && !slices.Contains(s.attributes, called.Name):
 			r.report.Add(path, &failure.UnsupportedFunctionContext{Function: call.Function, Context: "an emitter " + s.node})
-		case r.report.Upgrading && (called.Signatures[0].Unreleased || called.ID == function.WriteTopic && s.node != "TO MQTT"):
+		case r.report.Upgrading && called.Signatures[0].Unreleased:
 			r.report.Add(path, &failure.ReleasePending{Feature: call.Function + " in an emitter " + s.node})
 		case !called.Headers && len(call.Arguments) == 1:
 			r.attribute(path, i, called.ID, call, env, built)

@@ -36,9 +36,6 @@ func (r *resolver) VisitIngestor(m *model.Ingestor) Contract {
 		around.metadata, around.headers = resolved.Metadata, use.Headers
 	}
 	resolved.Timestamp = r.timestamp(m.Timestamp, resolved)
-	if r.report.Upgrading {
-		r.pending(m)
-	}
 	resolved.Filter = r.predicate("filter", clause.IngestorFilter, &around, m.Filter)
 	start := &entry{
 		frame: around, node: "an ingestor",
@@ -49,22 +46,6 @@ func (r *resolver) VisitIngestor(m *model.Ingestor) Contract {
 	}
 	resolved.GeneralRoute = r.generalRoute(m.GeneralRoute, &around)
 	return resolved
-}
-
-// pending refuses what a node of the last release lacks for a queue: ACK PARALLEL, and the metadata of RabbitMQ.
-func (r *resolver) pending(m *model.Ingestor) {
-	rabbit, _ := m.Source.(*model.RabbitMQSource)
-	if sqs, _ := m.Source.(*model.SQSSource); sqs != nil && sqs.Parallel != nil || rabbit != nil && rabbit.Parallel != nil {
-		r.report.Add("source.mode", &failure.ReleasePending{Feature: "ACK PARALLEL of a queue"})
-	}
-	model.Expressions(m, func(path string, whole model.Expression) {
-		model.WalkExpression(path, whole, func(path string, e model.Expression) bool {
-			if field, is := e.(*model.FieldReference); is && rabbit != nil && field.Scope == model.ScopeMetadata {
-				r.report.Add(path, &failure.ReleasePending{Feature: "metadata of RABBITMQ"})
-			}
-			return true
-		})
-	})
 }
 
 // tombstones checks that a row of nulls fits the schema where tombstones are kept.
@@ -125,7 +106,6 @@ func (r *resolver) timestamp(m model.Timestamp, of *Ingestor) *uint32 {
 	}
 	shape := of.Rows
 	if field.Metadata {
-		r.released("timestamp", "TIMESTAMP AT metadata")
 		if shape = of.Metadata; shape == nil {
 			r.report.Add("timestamp", &failure.MisplacedClause{Clause: "TIMESTAMP AT metadata", Requirement: "needs a source with metadata; name a decoded field"})
 			return nil

@@ -14,7 +14,6 @@ import (
 
 // VisitJoin checks two disjoint sides of one branch, the key between them, and routes that read both.
 func (r *resolver) VisitJoin(m *model.Join) Contract {
-	r.released("name", "CREATE JOIN")
 	resolved, branch := &Join{Model: m, Branch: r.branch(m.Branching)}, m.Branching.Branch
 	left, leftShape := r.side("left", m.Left.Inputs, m.Left.Collect, branch)
 	right, rightShape := r.side("right", m.Right.Inputs, m.Right.Collect, branch)

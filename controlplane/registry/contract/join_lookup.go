@@ -13,7 +13,6 @@ import (
 
 // VisitLookupJoin checks what a join asks another system, the codec of the answers, and routes that read both.
 func (r *resolver) VisitLookupJoin(m *model.LookupJoin) Contract {
-	r.released("name", "CREATE JOIN")
 	resolved, branch := &LookupJoin{Model: m, Branch: r.branch(m.Branching)}, m.Branching.Branch
 	left, shape := r.side("left", m.Left.Inputs, m.Left.Collect, branch)
 	if m.Cache != nil {

@@ -62,7 +62,6 @@ func (r *resolver) exactlyOnce(m *model.KafkaSink) {
 	if m.Positions == nil {
 		return
 	}
-	r.released("sink.positions", "EXACTLY ONCE")
 	if _, is := m.Mode.(*model.SinkNoAck); is {
 		r.report.Add("sink.mode", &failure.MisplacedClause{Clause: "EXACTLY ONCE", Requirement: "needs an ACK mode; leave MODE out"})
 	}

@@ -45,7 +45,6 @@ func (r *resolver) source(m model.Source) *connector.SourceUse {
 	case *model.MQTTSource:
 		r.mqttSource(m)
 	case *model.PostgresSource:
-		r.released("source", "FROM POSTGRES")
 		if m.Slot != "" && !slotName.MatchString(m.Slot) {
 			r.report.Add("source.slot", &failure.MisplacedClause{Clause: "SLOT", Requirement: "must be at most 63 small letters, digits and underscores"})
 		}

@@ -69,15 +69,11 @@ func (r *resolver) stateDefault(path string, m *model.DefaultState, relay *Relay
 			built.Steps = append(built.Steps, step)
 		}
 	}
-	read, spared := stateReads(r.subject, relay.Model.Name), false
+	read := stateReads(r.subject, relay.Model.Name)
 	for i, field := range relay.Shape.Fields {
 		if !field.Nullable && !output.Initialized(uint32(i)) && !read[field.Name] {
 			output.Initialize(uint32(i))
-			spared = true
 		}
-	}
-	if spared {
-		r.released(path, "a DEFAULT that leaves out a required field")
 	}
 	r.complete(path, output)
 	return built

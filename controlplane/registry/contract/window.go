@@ -82,7 +82,6 @@ func (r *resolver) extent(m *model.WindowProcessor) {
 
 // calendar checks that the unit is the only bound of a calendar window, and that its zone is known.
 func (r *resolver) calendar(m *model.WindowProcessor) {
-	r.released("calendar", "WIDTH "+m.Calendar.Unit.String())
 	var none model.WindowBound
 	if m.All || m.Session != nil || m.Width != none || m.Step != none || m.Alignment == nil || m.Alignment.Offset != nil {
 		r.report.Add("calendar", &failure.OutOfRange{Subject: "WIDTH " + m.Calendar.Unit.String(), Requirement: "is ALIGNED, and takes no other bound"})
@@ -99,7 +98,6 @@ func (r *resolver) emit(m *model.WindowProcessor) {
 	if m.Emit == nil {
 		return
 	}
-	r.released("emit", "EMIT EACH")
 	r.positive("emit.each", "EMIT EACH", m.Emit.Each.Nanoseconds)
 	refuse := func(requirement string) {
 		r.report.Add("emit", &failure.MisplacedClause{Clause: "EMIT EACH", Requirement: requirement})
@@ -134,7 +132,6 @@ func (r *resolver) latest(m *model.WindowProcessor, f *frame) *Latest {
 	if m.Latest == nil {
 		return nil
 	}
-	r.released("latest", "LATEST BY")
 	switch {
 	case !m.All:
 		r.report.Add("latest", &failure.MisplacedClause{Clause: "LATEST BY", Requirement: "needs WIDTH ALL, because a key has no time; for the newest value in each window, write GROUP BY and last(x)"})

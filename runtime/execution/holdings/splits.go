@@ -45,7 +45,7 @@ func dealOf(desired *revision.ExecutionRevision, step revision.Identity) replica
 	if planned := stepOf(desired, step); planned != nil && planned.Branch.Branched {
 		branch = desired.Branches[planned.Branch.Branch].Name
 	}
-	return func(source nodestate.Place, heirs []partition.Part, mixed bool) replica.Dealer {
-		return dealer.New(source, branch, heirs, mixed)
+	return func(source nodestate.Place, heirs []partition.Part) replica.Dealer {
+		return dealer.New(source, branch, heirs)
 	}
 }

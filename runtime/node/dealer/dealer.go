@@ -32,8 +32,6 @@ type Dealer struct {
 	count  int
 	// heirs has for each partition its place among the heirs, or nobody.
 	heirs []int32
-	// wholeResults tells that a node may load the shares which cannot number a part of a result.
-	wholeResults bool
 
 	section int32
 	// owners has the heir of each incarnation, and gone the last section that has ended its rows.
@@ -68,9 +66,9 @@ type hand struct {
 }
 
 // New begins to divide the chain at a place among partitions of a branch, which have one count.
-func New(place nodestate.Place, branchName string, heirs []partition.Part, wholeResults bool) *Dealer {
+func New(place nodestate.Place, branchName string, heirs []partition.Part) *Dealer {
 	d := &Dealer{
-		branch: branchName, count: len(heirs), heirs: slices.Repeat([]int32{nobody}, heirs[0].Count), wholeResults: wholeResults,
+		branch: branchName, count: len(heirs), heirs: slices.Repeat([]int32{nobody}, heirs[0].Count),
 		owners: map[int64]int32{}, gone: map[int64]int32{}, results: outbox.New().Restore(),
 	}
 	for i, heir := range heirs {
@@ -249,10 +247,7 @@ func (d *Dealer) Share(heir int) ([]message.Chunk, error) {
 	d.hands[heir] = nil
 	for i, h := range hands {
 		if h.of == nil {
-			if !d.wholeResults {
-				h.table = outbox.PartOfResult(h.table, h.rows)
-			}
-			last.Named = append(last.Named, h.table)
+			last.Named = append(last.Named, outbox.PartOfResult(h.table, h.rows))
 			continue
 		}
 		if err := joined.Add(nodestate.Table{Schema: h.table.Schema, Columns: columnar.TakeAll(h.table.Columns, h.rows)}); err != nil {

@@ -20,10 +20,10 @@ func integers(name string, schema *arrow.Schema, cells ...int64) nodestate.Named
 }
 
 // dealerOf returns one for three heirs that has got some tables.
-func dealerOf(t *testing.T, wholeResults bool, tables ...nodestate.Named) (*Dealer, error) {
+func dealerOf(t *testing.T, tables ...nodestate.Named) (*Dealer, error) {
 	chain, err := nodestate.Encode(nodestate.Section{Named: tables})
 	require.NoError(t, err)
-	d := New(nodestate.Place{}, "by_id", []partition.Part{{Number: 0, Count: 3}, {Number: 1, Count: 3}, {Number: 2, Count: 3}}, wholeResults)
+	d := New(nodestate.Place{}, "by_id", []partition.Part{{Number: 0, Count: 3}, {Number: 1, Count: 3}, {Number: 2, Count: 3}})
 	for _, section := range chain {
 		if err := d.Add(section.Bytes); err != nil {
 			return nil, err
@@ -44,37 +44,35 @@ func TestHeirsGetTheirRowsOfAResultUnderTheSameOffsets(t *testing.T) {
 		}
 		return integers(outbox.ResultsPrefix+"out", arrow.NewSchema(fields, nil), cells...)
 	}
-	for _, whole := range []bool{false, true} {
-		d, err := dealerOf(t, whole, result(0), result(rows), integers("taken", nodestate.IntegerSchema("first", "end"), 0, rows))
+	d, err := dealerOf(t, result(0), result(rows), integers("taken", nodestate.IntegerSchema("first", "end"), 0, rows))
+	require.NoError(t, err)
+	var owed []int64
+	for heir := range 3 {
+		results := outbox.New()
+		restoring := results.Restore()
+		reader := nodestate.NewReader(nodestate.Place{}, outbox.Shape, func(s nodestate.Section) error {
+			restoring.Add(s.Named[0])
+			return nil
+		})
+		share, err := d.Share(heir)
 		require.NoError(t, err)
-		var owed []int64
-		for heir := range 3 {
-			results := outbox.New()
-			restoring := results.Restore()
-			reader := nodestate.NewReader(nodestate.Place{}, outbox.Shape, func(s nodestate.Section) error {
-				restoring.Add(s.Named[0])
-				return nil
-			})
-			share, err := d.Share(heir)
-			require.NoError(t, err)
-			for _, section := range share {
-				require.NoError(t, reader.Add(section.Bytes))
-			}
-			restoring.Finish(false, true)
-			outbox.DivideResults(results, partition.Part{Number: heir, Count: 3}, "by_id")
-			for next, found := results.Next(0, true); found; next, found = results.Next(0, true) {
-				r, saved := next.Result, next.Result.Saved()
-				require.Equal(t, whole, r.Count > len(r.Left), "only a node of release 3 needs the rows of the others")
-				for _, row := range r.Left {
-					offset := r.Offset(int(row))
-					require.Equal(t, []int64{offset, 1000 + offset%keys}, []int64{saved.Integers(5)[row], saved.Integers(4)[saved.Integers(3)[row]]})
-					owed = append(owed, offset)
-				}
+		for _, section := range share {
+			require.NoError(t, reader.Add(section.Bytes))
+		}
+		restoring.Finish(false, true)
+		outbox.DivideResults(results, partition.Part{Number: heir, Count: 3}, "by_id")
+		for next, found := results.Next(0, true); found; next, found = results.Next(0, true) {
+			r, saved := next.Result, next.Result.Saved()
+			require.Len(t, r.Left, r.Count, "an heir gets no rows of the others")
+			for _, row := range r.Left {
+				offset := r.Offset(int(row))
+				require.Equal(t, []int64{offset, 1000 + offset%keys}, []int64{saved.Integers(5)[row], saved.Integers(4)[saved.Integers(3)[row]]})
+				owed = append(owed, offset)
 			}
 		}
-		slices.Sort(owed)
-		require.Equal(t, result(rows).Integers(0), owed)
 	}
+	slices.Sort(owed)
+	require.Equal(t, result(rows).Integers(0), owed)
 }
 
 func TestACopyOfAStoreGivesNoOffsetOfItsOriginal(t *testing.T) {
@@ -94,6 +92,6 @@ func TestACopyOfAStoreGivesNoOffsetOfItsOriginal(t *testing.T) {
 }
 
 func TestAChainWhoseKeysCannotBeReadIsDamaged(t *testing.T) {
-	_, err := dealerOf(t, false, integers(nodestate.BranchesPrefix+"by_id", nodestate.IntegerSchema("other"), 1))
+	_, err := dealerOf(t, integers(nodestate.BranchesPrefix+"by_id", nodestate.IntegerSchema("other"), 1))
 	require.ErrorIs(t, err, failure.CodeCorruptRecord)
 }

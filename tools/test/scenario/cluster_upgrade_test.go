@@ -16,9 +16,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"nervix/controlplane/client"
 	"nervix/controlplane/state"
-	"nervix/generated/failure"
 	"nervix/tools/harness/localcluster"
 )
 
@@ -34,7 +32,7 @@ func releasedPrograms(t *testing.T) (directory string, number int) {
 
 // TestRollingUpgrade replaces the nodes of a released cluster one by one. In each mixture each build leads in turn,
 // and rows, drains and a STOP cross all three nodes. One domain takes rows and one window stays open all the while,
-// also when the release of the cluster is raised. Another domain is stopped, with a row that START RESUME keeps as soon as the cluster has that statement.
+// also when the release of the cluster is raised. Another domain is stopped, with a row that START RESUME keeps.
 func TestRollingUpgrade(t *testing.T) {
 	released, release := releasedPrograms(t)
 	config := lasting
@@ -60,7 +58,7 @@ func TestRollingUpgrade(t *testing.T) {
 	resting.run("CREATE DOMAIN resting;", restingGraph, "START;")
 	resting.posts(c.Nodes[0], "/resting", string(oneRow(7)), http.StatusOK)
 	resting.run("STOP;")
-	resting.triesToResume(release)
+	resting.keepsToRelease(release)
 	load := c.in(t, "through").startLine(acked, c.Nodes[0], c.Nodes[1], c.Nodes[2]).startRows(c.Nodes, c.Nodes)
 
 	// A leader that stops hands over to the first of the others, so the first two nodes must differ in each mixture.
@@ -73,9 +71,9 @@ func TestRollingUpgrade(t *testing.T) {
 			warned := strings.Contains(strings.Join(c.status(n).Sections["warnings"], "\n"), "are upgraded or dropped: ")
 			require.Equal(t, release < state.ReleaseOfBuild, warned)
 			c.part(fmt.Sprintf("new%d_%s", upgraded+1, leading(c.settle())), alterationsLoseNoRow)
-			resting.triesToResume(release)
+			resting.keepsToRelease(release)
 			c.electOtherBuild()
-			resting.triesToResume(release)
+			resting.keepsToRelease(release)
 			load.flows()
 			c.part(fmt.Sprintf("new%d_%s", upgraded+1, leading(c.settle())), alterationsLoseNoRow)
 		}
@@ -86,6 +84,7 @@ func TestRollingUpgrade(t *testing.T) {
 		c.showsRelease(n, state.ReleaseOfBuild)
 	}
 	resting.resumes()
+	resting.run(newStatement)
 	resting.posts(c.Nodes[0], "/resting", string(oneRow(8)), http.StatusOK)
 	var replicated []string
 	c.shows(c.Nodes[1], "a replica of the window", func(s localcluster.Status) bool {
@@ -148,42 +147,38 @@ func TestRollingUpgradeLetsANodeGoBack(t *testing.T) {
 
 const restingGraph = "CREATE INGESTOR resting FROM ENDPOINT '/resting' DECODE JSON (id I64) INTO latest MATERIALIZED;"
 
-// applyKeepingState has the client of this build start the domain with restingGraph.
-func (c *running) applyKeepingState() (string, error) {
-	apply := exec.CommandContext(c.ctx, filepath.Join(binaries, "nervix-cli"), "--address", c.settle().Session, "--domain", c.domain, "apply", "--keep-state", "--yes", "-")
-	apply.Stdin = strings.NewReader(restingGraph + "START;")
-	output, err := apply.CombinedOutput()
+// cli runs the client of this build against the leader.
+func (c *running) cli(input string, arguments ...string) (string, error) {
+	arguments = append([]string{"--address", c.settle().Session, "--domain", c.domain}, arguments...)
+	command := exec.CommandContext(c.ctx, filepath.Join(binaries, "nervix-cli"), arguments...)
+	command.Stdin = strings.NewReader(input)
+	output, err := command.CombinedOutput()
 	return string(output), err
 }
 
 // resumes starts the domain, and expects that the relay has kept its row.
 func (c *running) resumes() {
 	c.t.Helper()
-	output, err := c.applyKeepingState()
+	output, err := c.cli(restingGraph+"START;", "apply", "--keep-state", "--yes", "-")
 	require.NoError(c.t, err, output)
 	require.Contains(c.t, strings.Join(c.run("SHOW RELAY latest MATERIALIZED STATE;"), "\n"), `{"id":7}`)
 }
 
-// triesToResume leaves the domain stopped. From release 4 on, START RESUME must work in every mixture of builds.
-// An earlier cluster must refuse the statement, and apply must not empty the relay instead.
-func (c *running) triesToResume(release int) {
+// newStatement has a clause that the last release lacks. It extends restingGraph.
+const newStatement = "CREATE WINDOW PROCESSOR hourly FROM latest WIDTH 1h ALIGNED TIMESTAMP AT END INTO hourly SET n = count(*);"
+
+// keepsToRelease expects that START RESUME works, and that newStatement waits for the raise, whichever build leads.
+// It leaves the domain stopped.
+func (c *running) keepsToRelease(release int) {
 	c.t.Helper()
-	if release >= 4 {
-		c.resumes()
-		c.run("STOP;")
+	c.resumes()
+	c.run("STOP;")
+	if release == state.ReleaseOfBuild {
 		return
 	}
-	code := failure.CodeSyntax
-	if c.settle().Binaries == binaries {
-		code = failure.CodeReleasePending
-	}
-	s := c.session(client.Config{})
-	defer s.Close(c.ctx)
-	refused(c.t, c.ctx, s, "START RESUME;", code)
-	refused(c.t, c.ctx, s, "BEGIN; START RESUME; COMMIT;", code)
-	output, err := c.applyKeepingState()
+	output, err := c.cli(restingGraph+newStatement, "apply", "--yes", "-")
 	require.Error(c.t, err)
-	require.Regexp(c.t, "would_discard.*relay latest.*needs release 4", output)
+	require.Contains(c.t, output, "release_pending")
 }
 
 func (c *running) showsRelease(n *localcluster.Node, release int) {
