@@ -284,6 +284,7 @@ func (s *Server) assemble(password string) (err error) {
 	handles := application.NewTable()
 	c.host.Connectors, c.host.Handles, c.host.Store, c.host.Content = s.program.Connectors(table, handles), handles, s.nodes, content
 	c.host.HostIdentity, c.host.Ownership = s.program.HostIdentity, s.topology.ownershipOf
+	c.host.Upgrading = func() bool { return !s.state.View().Raised() }
 	c.host.Reporter, c.host.Gather, c.host.Metrics, c.host.Budget = notices, true, s.metrics, s.budget
 	c.host.Guests = guest.NewEngine(guest.Config{
 		Cache: filepath.Join(s.settings.DBPath, "guests"), Memory: cmp.Or(c.guestMemory, s.budget.Limit()/4), Budget: s.budget,

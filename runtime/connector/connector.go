@@ -173,7 +173,13 @@ type SourceConfig struct {
 	Ownership Ownership
 	// Rewind is nil unless a restore has asked a Grouped source to go back.
 	Rewind Rewind
+	// Upgrading reports whether a node of the cluster may still run the last release. It is nil outside a server, so ask Raised.
+	Upgrading func() bool
 }
+
+// Raised reports whether the source may save what a node of the last release would refuse or misread after a failover.
+// The answer may become true while the source runs, and then stays true.
+func (c *SourceConfig) Raised() bool { return c.Upgrading == nil || !c.Upgrading() }
 
 // Ownership tells a connector whether its node still owns the ingestor or emitter. After a failover two nodes may run the
 // same step for a while.

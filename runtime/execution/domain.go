@@ -147,6 +147,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
 		Content: d.config.Content, Secrets: d.config.Secrets, Guests: d.config.Guests, Saves: d.config.Store != nil, Evicted: d.Evicted,
 		Flow: summaries.Flow, Replayed: d.config.replayed, Ownership: d.config.Ownership, Stale: d.config.Stale, Permit: d.config.Permit, Rewind: d.config.Rewind,
+		Upgrading: d.config.Upgrading,
 		Offsets: d.held.Offsets(desired, d.layout.runs), Backlogs: d.held.Backlogs(desired, d.layout.runs), Sessions: d.held.Sessions(desired),
 	}
 	if d.config.HostIdentity != nil {

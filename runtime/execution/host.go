@@ -88,6 +88,8 @@ type Config struct {
 	Ownership func(domain string, step revision.Identity) connector.Ownership
 	// Rewind returns what a restore asks of the consumer group of an ingestor; nil for nothing. Default: no restore does.
 	Rewind func(domain, ingestor string) connector.Rewind
+	// Upgrading is connector.SourceConfig.Upgrading.
+	Upgrading func() bool
 	// Stale returns what keeps the records of a domain waiting while others may run it without this node; nil for nothing.
 	// It is called for each group of records. Default: nothing does.
 	Stale func(domain string) *connector.Held

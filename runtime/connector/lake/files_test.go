@@ -138,6 +138,23 @@ func TestSmallFilesThatAwaitACommitShareTheirSaves(t *testing.T) {
 	})
 }
 
+func TestNoFileIsBegunAheadBeforeTheRaise(t *testing.T) {
+	for upgrading, begun := range map[bool]int{true: 1, false: 2} {
+		inFolder(t, func(t *testing.T, r *reading) {
+			r.config.Upgrading = func() bool { return upgrading }
+			r.disk.crash, r.disk.landing = 1, true
+			r.put("a", "a")
+			r.put("b", "b")
+			stop := r.start()
+			r.until("the crash", r.disk.failed)
+			stop()
+			require.Len(t, r.disk.saved.Files.Open, begun)
+			r.disk.crash = 0
+			require.Equal(t, []string{"a", "b"}, r.once())
+		})
+	}
+}
+
 func TestAFileWithMoreRecordsThanBytesSharesNoOffsetWithTheNext(t *testing.T) {
 	const records = 17_000
 	var packed bytes.Buffer

@@ -28,7 +28,7 @@ func (n *ingestor) makeSource(ctx context.Context, unit revision.Identity, notic
 	config := connector.SourceConfig{
 		Domain: env.Revision.Domain, Ingestor: identity.Name, Source: plan.Source, Delivery: plan.Delivery, Quiesce: plan.Quiesce, Progress: n.progress,
 		Headers: n.headers, Metadata: n.positions, Clock: env.Clock, Origin: env.Revision.Origin, Holding: env.Holding(identity), Backlog: env.Backlogs[identity],
-		Sessions: env.Sessions, Notices: notices, Client: client, Host: env.HostIdentity, Limit: &n.limit,
+		Sessions: env.Sessions, Notices: notices, Client: client, Host: env.HostIdentity, Limit: &n.limit, Upgrading: env.Upgrading,
 	}
 	if env.Ownership != nil {
 		config.Ownership = env.Ownership(config.Domain, unit)

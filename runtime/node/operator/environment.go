@@ -67,6 +67,8 @@ type Environment struct {
 	Ownership func(domain string, step revision.Identity) connector.Ownership
 	// Rewind returns what a restore asks of the consumer group of an ingestor. The function and its result may be nil.
 	Rewind func(domain, ingestor string) connector.Rewind
+	// Upgrading is connector.SourceConfig.Upgrading.
+	Upgrading func() bool
 	// Stale returns what keeps records out of the ingestors, beside their own holds. The function and its result may be nil.
 	Stale func(domain string) *connector.Held
 	// Permit returns nil if an emitter may write, and ack.ErrStopped if another node has taken the emitter over. It waits while

@@ -30,6 +30,9 @@ func (s *source) readAll(ctx context.Context, now *found) error {
 		}
 		// Each save writes all open files, so the more are open, the more are begun together.
 		most := min(room, len(rest), max(begunFiles, len(t.open)/2))
+		if !s.config.Raised() {
+			most = 1 // Release 4 lacks makeRoom, so after a failover two files could share offsets.
+		}
 		count := 1
 		for size := rest[0].Size; count < most && size+rest[count].Size <= begunBytes; count++ {
 			size += rest[count].Size
