@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strconv"
 
+	"nervix/gen/connector"
 	"nervix/gen/frame"
 	"nervix/gen/function"
 	"nervix/gen/operation"
@@ -17,7 +18,7 @@ import (
 
 // keep writes the present shapes and contracts as those of a release.
 func keep(root string, release int) error {
-	return errors.Join(record.Keep(root, release), frame.Keep(root, release), operation.Keep(root, release), function.Keep(root, release))
+	return errors.Join(record.Keep(root, release), frame.Keep(root, release), operation.Keep(root, release), function.Keep(root, release), connector.Keep(root, release))
 }
 
 // checkBuildRelease refuses a spec that has grown beyond a kept release, but still runs under that release's number.

@@ -12,6 +12,8 @@ import (
 	"nervix/controlplane/check"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/clientcheck"
+	catalogue "nervix/generated/connector"
+	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
 	"nervix/grammar"
@@ -362,6 +364,29 @@ func TestTopicsAreJudgedAndAwaitTheUpgrade(t *testing.T) {
 		reading("offset, topic OFFSET BY DOMAIN"), reading("'a*' OFFSET BY CONSUMER GROUP g"), routing("KAFKA"), routing("NATS"), routing("MQTT"),
 	} {
 		require.Empty(t, said(script))
+	}
+}
+
+func TestANewSettingWaitsForTheRaise(t *testing.T) {
+	derived := catalogue.Unreleased
+	defer func() { catalogue.Unreleased = derived }()
+	catalogue.Unreleased = map[catalogue.Setting]bool{
+		{Client: model.ClientTypePostgres, Name: "timeout_ms"}: true, {Client: model.ClientTypePostgres, Name: "bytea=literal"}: true,
+	}
+	for setting, want := range map[string]error{
+		"'Timeout_MS' = '5'": failure.CodeReleasePending, "'bytea' = ' Literal'": failure.CodeReleasePending, "'missing_partition' = 'wait'": nil,
+	} {
+		create := func(base *registry.Graph, host string, upgrading bool) (*registry.Candidate, error) {
+			script := "CREATE OR REPLACE CLIENT c TYPE POSTGRES CONFIG {'addr' = 'postgres://" + host + "/db', " + setting + "};"
+			return base.Apply(statements(t, script), registry.Options{ContentCheck: clientcheck.Checker{}, Upgrading: upgrading})
+		}
+		empty, _ := registry.NewGraph("d", nil)
+		_, err := create(empty, "a", true)
+		require.ErrorIs(t, err, want, setting)
+		stored, err := create(empty, "a", false)
+		require.NoError(t, err)
+		_, err = create(stored.Graph, "b", true)
+		require.NoError(t, err, "the last release stores a setting that it does not know")
 	}
 }
 

@@ -1,6 +1,8 @@
 package connector
 
 import (
+	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -34,4 +36,20 @@ func TestFaultsNamePlace(t *testing.T) {
 
 func TestPaths(t *testing.T) {
 	require.Equal(t, "consumer_group", snake("ConsumerGroup"))
+}
+
+func TestSettingsAfterAReleaseAreUnreleased(t *testing.T) {
+	root := t.TempDir()
+	for _, folder := range []string{"connector", "released"} {
+		require.NoError(t, os.MkdirAll(filepath.Join(root, "spec", folder), 0o755))
+	}
+	declare := func(settings string) {
+		require.NoError(t, os.WriteFile(filepath.Join(root, "spec", "connector", "client.yaml"), []byte("clients: [{type: A, settings: ["+settings+"]}]"), 0o644))
+	}
+	declare("{name: mode, kind: choice, choices: [a], default: a, doc: Mode.}")
+	require.NoError(t, Keep(root, 1))
+	declare("{name: mode, alias: way, kind: choice, choices: [a, b], default: a, doc: Mode.}, {name: role, doc: Role.}")
+	c, err := load(root)
+	require.NoError(t, err)
+	require.Equal(t, []string{"mode=b", "role", "way"}, c.Clients[0].Unreleased)
 }

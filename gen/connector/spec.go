@@ -36,6 +36,8 @@ type System struct {
 	Groups   []string  `yaml:"groups"`
 	Prefixes []string  `yaml:"prefixes"` // its own settings may have one in front, and dashes for underscores
 	Settings []Setting `yaml:"settings"`
+	// Unreleased is derived from the last release.
+	Unreleased []string `yaml:"-"`
 }
 
 // Setting is one entry of CONFIG.
@@ -276,7 +278,7 @@ func load(root string) (*catalog, error) {
 			c.Clients = append(c.Clients, system)
 		}
 	}
-	return c, errors.Join(faults...)
+	return c, errors.Join(append(faults, c.markUnreleased(root))...)
 }
 
 func (s *Setting) spell(prefixes []string) {

@@ -1115,6 +1115,9 @@ var Files = map[Setting]bool{
 	{model.ClientTypeWebsockets, "tls_key_file"}:                        true,
 }
 
+// Unreleased has the names of settings that the last release lacks, and name=value for such values of a choice.
+var Unreleased = map[Setting]bool{}
+
 // Credentials has the settings that may hold secrets.
 var Credentials = map[Setting]bool{
 	{model.ClientTypeKafka, "ssl.ca.pem"}:                           true,

@@ -51,7 +51,11 @@ func (c Checker) Stored(graph *registry.Graph, m model.Model) (texts []string) {
 // faults leaves out what a later statement can repair if the graph is provisional.
 func (c Checker) faults(graph *registry.Graph, m model.Model, report *violation.Report) []failure.Placed {
 	if client, is := m.(*model.Client); is {
-		return templates(graph.Domain(), client)
+		faults := templates(graph.Domain(), client)
+		if report.Upgrading {
+			faults = append(faults, unreleased(client)...)
+		}
+		return faults
 	}
 	s, is := c.step(m)
 	if !is {
@@ -60,6 +64,20 @@ func (c Checker) faults(graph *registry.Graph, m model.Model, report *violation.
 	faults := slices.Concat(s.unfitClient(graph), s.unfitCatalog(graph), s.unfitTopics(), s.unfitNames(graph))
 	if !report.Provisional {
 		faults = append(faults, c.sharedIDs(graph, s)...)
+	}
+	return faults
+}
+
+// unreleased returns a fault for each setting that a node of the last release would ignore or refuse.
+func unreleased(m *model.Client) (faults []failure.Placed) {
+	for i, entry := range m.Config {
+		name := nameOf(m, entry)
+		for _, term := range []string{name, entry.Key, name + "=" + strings.TrimSpace(entry.Value)} {
+			if catalogue.Unreleased[catalogue.Setting{Client: m.Type, Name: strings.ToLower(term)}] {
+				faults = append(faults, &failure.ReleasePending{Feature: "the setting '" + term + "'", Place: failure.AtPath(fmt.Sprintf("config[%d]", i))})
+				break
+			}
+		}
 	}
 	return faults
 }
