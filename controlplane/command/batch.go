@@ -16,6 +16,9 @@ import (
 // every one of them. The expected preview fences a COMMIT only when nothing was appended before it
 // (CP-095).
 func (s *Service) Batch(ctx context.Context, r Request, items []Item) ([]*Result, error) {
+	if err := s.knownToLeader(items); err != nil {
+		return []*Result{{Transaction: s.Attachment(r.Session)}}, err
+	}
 	if len(items) == 1 {
 		r.Item = items[0]
 		s.yield(&r)

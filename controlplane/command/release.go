@@ -2,9 +2,13 @@ package command
 
 import (
 	"context"
+	"errors"
+	"slices"
 	"time"
 
+	"nervix/controlplane/consensus"
 	"nervix/controlplane/state"
+	"nervix/generated/failure"
 	"nervix/generated/record"
 	"nervix/runtime/clock"
 )
@@ -42,4 +46,21 @@ func (s *Service) completeUpgrade(ctx context.Context) {
 			return
 		}
 	}
+}
+
+// knownToLeader fails with failure.ReleasePending for a request that a leader of the last release would take for a mistake
+// of syntax. An upgraded leader decides for itself, because this node may not have heard of the raise yet.
+func (s *Service) knownToLeader(items []Item) error {
+	view := s.View()
+	other, redirects := errors.AsType[*failure.NotLeader](s.Leading())
+	isOldLeader := func(m consensus.Member) bool { return m.Node == other.Leader && !s.config.Cluster.Upgraded(m) }
+	if !redirects || !slices.ContainsFunc(view.Membership.Members, isOldLeader) {
+		return nil
+	}
+	for _, item := range items {
+		if err := view.Permits(&record.Admit{Execution: record.Execution{Statement: item.Statement}}); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -153,7 +153,7 @@ func TestTheFirstFailureEndsTheRunWithItsCode(t *testing.T) {
 		{errors.New("secret text"), 70, "internal error"},
 	} {
 		c, requests := scripted(t, func(*session.Sink, session.Request) (wire.Result, error) { return wire.Result{}, test.err })
-		r := c.run("-c", "STOP;", "-c", "START;")
+		r := c.run("-c", "HALT;", "-c", "START;")
 		require.Equal(t, test.code, r.code, r.err)
 		require.Contains(t, r.err, test.text)
 		require.NotContains(t, r.err, "secret")

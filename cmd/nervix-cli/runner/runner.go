@@ -10,6 +10,7 @@ import (
 	"nervix/cmd/nervix-cli/output"
 	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/client"
+	"nervix/generated/failure"
 	wire "nervix/generated/session"
 	"nervix/generated/statement"
 	"nervix/grammar"
@@ -94,7 +95,14 @@ func (c *Runner) answer(ctx context.Context, text string, alone statement.Statem
 		a := statement.VisitClientStatement(own, local{ctx, c})
 		return a.result, a.err
 	}
-	return c.client.Run(ctx, client.Command{Text: text, Wait: c.wait})
+	result, err := c.client.Run(ctx, client.Command{Text: text, Wait: c.wait})
+	if err == nil && errors.Is(result.Err(), failure.CodeSyntax) {
+		// Only an older server rejects what this build parses. A session stays with such a leader after its first redirect.
+		if _, mistake := grammar.Parse(text); mistake == nil {
+			return nil, &failure.ReleasePending{Feature: "syntax that is newer than the server"}
+		}
+	}
+	return result, err
 }
 
 // domains shows the domains as a result.

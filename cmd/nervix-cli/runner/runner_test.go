@@ -18,6 +18,7 @@ import (
 	"nervix/controlplane/client"
 	"nervix/controlplane/session"
 	"nervix/controlplane/session/sessiontest"
+	"nervix/generated/failure"
 	wire "nervix/generated/session"
 )
 
@@ -99,4 +100,21 @@ func TestCloseEndsOpenSubscriptions(t *testing.T) {
 	require.NoError(t, talk.Request(ctx, "CREATE SUBSCRIPTION s TO r"))
 	talk.Close()
 	require.NoError(t, ctx.Err())
+}
+
+func TestWhatOnlyTheServerCannotParseWaitsForAnUpgrade(t *testing.T) {
+	handler := &sessiontest.Handler{OnExecute: func(context.Context, *session.Sink, session.Request) (wire.Result, error) {
+		return wire.Result{}, &failure.Syntax{Found: "a word", Expected: "';'"}
+	}}
+	server := sessiontest.StartInMemory(t, session.DefaultConfig(), handler)
+	c, err := client.Dial(t.Context(), client.Config{Address: server.Address, Dial: server.Dial, User: "alice", Password: sessiontest.Password})
+	require.NoError(t, err)
+	defer c.Close(t.Context())
+	talk := runner.New(c, output.New(io.Discard, io.Discard, output.Options{}), 0)
+	defer talk.Close()
+	for text, want := range map[string]failure.Code{"START RESUME;": failure.CodeReleasePending, "START PRESUME;": failure.CodeSyntax} {
+		var problem *output.Problem
+		require.ErrorAs(t, talk.Request(t.Context(), text), &problem)
+		require.Equal(t, want, problem.Failures[0].Code, text)
+	}
 }
