@@ -33,7 +33,7 @@ func sample(t testing.TB, change func(*Writer, *Manifest, *Domain)) []byte {
 		Cut: Cut{longName, 9, Quiesced}, Models: "CREATE DOMAIN secret;\n", Running: true, StartVersion: 1,
 		Resources: []Resource{{"files", []Version{{Root: sampleRoot, Files: 1, Bytes: 5}}}}, Places: []Place{{Kind: "window processor", Name: "w"}},
 	}
-	m := Manifest{Cluster: "c", CapturedAt: time.Unix(0, 0).UTC(), Scope: OfCluster, Domains: []Cut{d.Cut}}
+	m := Manifest{Release: Release, Cluster: "c", CapturedAt: time.Unix(0, 0).UTC(), Scope: OfCluster, Domains: []Cut{d.Cut}}
 	require.NoError(t, w.Users([]User{{Name: "ann", Limited: true, Grants: []Grant{{"READ", longName}}}}))
 	rewind := w.Mark()
 	require.NoError(t, w.Content([]byte("given up"), bytes.NewReader(make([]byte, 5000))))

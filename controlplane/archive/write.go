@@ -104,9 +104,9 @@ func (w *Writer) State(domain string, place int, sections func(add func(section 
 	})
 }
 
-// Finish returns the whole archive. It fills in the format, the release and the entries of the manifest.
+// Finish returns the whole archive. It fills in the format and the entries of the manifest.
 func (w *Writer) Finish(m Manifest) (*io.SectionReader, error) {
-	m.Format, m.Release, m.Entries = Format, Release, w.entries
+	m.Format, m.Entries = Format, w.entries
 	text, err := encode(m)
 	if err != nil {
 		return nil, err

@@ -89,6 +89,7 @@ func (b *backup) run(ctx context.Context, e *record.Execution, file *staged) (no
 		return none, err
 	}
 	manifest.Domains = b.cuts
+	manifest.Release = b.archiveRelease() // The release may have been raised during the cuts.
 	whole, err := b.writer.Finish(manifest)
 	if err != nil {
 		return none, err
@@ -102,6 +103,14 @@ func (b *backup) run(ctx context.Context, e *record.Execution, file *staged) (no
 	outcome := backupOutcome(e.Reference, written, pauses, warnings)
 	outcome.Stager = b.config.Self
 	return outcome, nil
+}
+
+// archiveRelease returns the newest release whose state and definitions the cluster may hold.
+func (s *Service) archiveRelease() uint64 {
+	if s.view().Raised() {
+		return archive.Release
+	}
+	return archive.Release - 1
 }
 
 // interruptible ends a long read with its context.

@@ -87,7 +87,7 @@ func listed(names []string) string {
 }
 
 // Plan verifies the archive, and all that a statement takes of it. It asks nothing of the cluster but the contents that the
-// archive lacks. It fails like archive.Read, or with failure.ArchiveUnfit.
+// archive lacks. It fails like archive.Read, or with failure.ArchiveUnfit or failure.ReleasePending.
 func (u *Upload) Plan(ctx context.Context, m *statement.Restore) (*Plan, error) {
 	a, err := archive.Read(interruptible{ctx, io.NewSectionReader(u, 0, u.received)})
 	if err != nil {
@@ -98,6 +98,9 @@ func (u *Upload) Plan(ctx context.Context, m *statement.Restore) (*Plan, error) 
 	}
 	p := &Plan{Service: u.service, file: u.staged, archive: a, statement: m}
 	u.plan = p
+	if a.Release > p.archiveRelease() {
+		return nil, &failure.ReleasePending{Feature: fmt.Sprint("an archive of release ", a.Release)}
+	}
 	if m.Cluster && a.Scope != archive.OfCluster {
 		return nil, &failure.ArchiveUnfit{Reason: "it has only domain '" + a.Domains[0].Cut.Domain + "'", Advice: "use RESTORE DOMAIN"}
 	}

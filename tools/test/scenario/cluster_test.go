@@ -60,6 +60,12 @@ func startCluster(t *testing.T, config localcluster.Config) *running {
 		t.Skip("starts server processes")
 	}
 	t.Parallel()
+	return addCluster(t, config)
+}
+
+// addCluster is startCluster for a test that already runs beside others.
+func addCluster(t *testing.T, config localcluster.Config) *running {
+	t.Helper()
 	config.Binaries = cmp.Or(config.Binaries, binaries)
 	c := &running{Cluster: localcluster.Start(t, config), t: t, domain: "served"}
 	c.allow(3 * patience)

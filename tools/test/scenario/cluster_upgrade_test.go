@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"maps"
@@ -16,7 +17,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/controlplane/client"
 	"nervix/controlplane/state"
+	"nervix/generated/failure"
 	"nervix/tools/harness/localcluster"
 )
 
@@ -145,6 +148,40 @@ func TestRollingUpgradeLetsANodeGoBack(t *testing.T) {
 	c.showsRelease(leader, release)
 }
 
+// TestRollingUpgradeKeepsArchivesAtTheReleaseOfTheCluster lets the release restore what an upgraded leader has backed up.
+func TestRollingUpgradeKeepsArchivesAtTheReleaseOfTheCluster(t *testing.T) {
+	released, release := releasedPrograms(t)
+	config := lasting
+	config.Binaries = released
+	c := startCluster(t, config)
+	c.Nodes[0].Binaries = binaries
+	c.restart(c.Nodes[0])
+	if c.settle().Binaries != binaries {
+		c.electOtherBuild()
+	}
+	c.on(c.Nodes[0], latestOf("latest"))
+	c.run(keptGraph)
+	c.fill(0, 10)
+	file, report := c.backUp(backUpAll)
+	require.EqualValues(t, release, report.Release)
+
+	const restore = "RESTORE CLUSTER FROM 'x' RESUME ON EXISTING USER REPLACE;"
+	if release < state.ReleaseOfBuild {
+		newer, _ := addCluster(t, alone).backUp(backUpAll)
+		result, err := c.session(client.Config{}).Restore(c.ctx, restore, bytes.NewReader(newer))
+		c.must(err)
+		require.ErrorIs(t, result.Err(), failure.CodeReleasePending)
+	}
+
+	config = alone
+	config.Binaries = released
+	former := addCluster(t, config)
+	former.run("STOP;", "DROP DOMAIN served;")
+	former.restore(restore, file)
+	former.materialized("latest", `{"id":9}`)
+	former.keeps(10)
+}
+
 const restingGraph = "CREATE INGESTOR resting FROM ENDPOINT '/resting' DECODE JSON (id I64) INTO latest MATERIALIZED;"
 
 // cli runs the client of this build against the leader.
@@ -176,9 +213,18 @@ func (c *running) keepsToRelease(release int) {
 	if release == state.ReleaseOfBuild {
 		return
 	}
-	output, err := c.cli(restingGraph+newStatement, "apply", "--yes", "-")
-	require.Error(c.t, err)
-	require.Contains(c.t, output, "release_pending")
+	for _, arguments := range [][]string{{"apply", "--yes", "-"}, {"-c", newStatement}} {
+		output, err := c.cli(restingGraph+newStatement, arguments...)
+		require.Error(c.t, err)
+		require.Contains(c.t, output, "release_pending")
+	}
+	for _, n := range c.Nodes {
+		if n.Binaries == binaries {
+			s := c.session(client.Config{Address: n.Session})
+			refused(c.t, c.ctx, s, newStatement, failure.CodeReleasePending)
+			s.Close(c.ctx)
+		}
+	}
 }
 
 func (c *running) showsRelease(n *localcluster.Node, release int) {
