@@ -48,6 +48,12 @@ type ContentCheck interface {
 	Check(base, graph *Graph, m model.Model, report *violation.Report)
 }
 
+// LenientCheck is a ContentCheck that lets some faults pass, because a release has accepted them.
+type LenientCheck interface {
+	// Tolerated returns the faults of that kind which concern a model.
+	Tolerated(graph *Graph, key model.Key) []string
+}
+
 // SlowCheck is a ContentCheck with parts that may take minutes.
 type SlowCheck interface {
 	// Through returns the check that gives those parts to a runner.

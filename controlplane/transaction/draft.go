@@ -166,7 +166,7 @@ func (r *openRun) answer(o registry.Outcome) (outcome record.Outcome, certain bo
 	case len(r.pausingEntities) > 0:
 		level = model.LevelEntityPause
 	}
-	outcome = modelOutcome(r.base.graph, r.models.Graph(), o)
+	outcome = modelOutcome(r.base.graph, r.models.Graph(), o, r.base.in.ContentCheck)
 	AddLevel(&outcome, record.StepKindModels, level, moved)
 	members := r.base.in.Members
 	mayGather := len(members.Live)+len(members.Away) > 1 && (len(r.colocating) > 0 || r.base.domain.Placement == model.PlacementPolicyRequireColocation)

@@ -27,7 +27,7 @@ func kindText(kind model.Kind) string {
 }
 
 // modelOutcome returns the result of one model statement.
-func modelOutcome(base, graph *registry.Graph, o registry.Outcome) record.Outcome {
+func modelOutcome(base, graph *registry.Graph, o registry.Outcome, check registry.ContentCheck) record.Outcome {
 	domain := graph.Domain()
 	text := fmt.Sprintf("stored model '%s' in domain '%s'", o.Key.Name, domain)
 	switch {
@@ -63,6 +63,11 @@ func modelOutcome(base, graph *registry.Graph, o registry.Outcome) record.Outcom
 	if stored, exists := graph.Find(o.Key); exists && !o.Dropped && !o.AlreadyExisted {
 		for _, warning := range clientcheck.Warnings(stored) {
 			lines = append(lines, "warning: "+clientcheck.Text(warning))
+		}
+		if lenient, is := check.(registry.LenientCheck); is {
+			for _, fault := range lenient.Tolerated(graph, o.Key) {
+				lines = append(lines, "warning: "+fault)
+			}
 		}
 		for _, warning := range casts.Failing(stored) {
 			lines = append(lines, "warning: "+strings.TrimSuffix(warning.Error()+"; "+warning.Hint(), "; "))

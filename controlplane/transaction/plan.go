@@ -289,7 +289,7 @@ func (s *simulation) models(first int, whole []statement.Statement, final bool) 
 		}
 	}
 	for _, outcome := range candidate.Outcomes {
-		s.plan.Outcomes = append(s.plan.Outcomes, modelOutcome(s.graph, candidate.Graph, outcome))
+		s.plan.Outcomes = append(s.plan.Outcomes, modelOutcome(s.graph, candidate.Graph, outcome, s.in.ContentCheck))
 	}
 	s.plan.Outcomes = append(s.plan.Outcomes, rewinds.outcomes...)
 	if step.Change.Unchanged() && len(rewinds.ingestors) == 0 {

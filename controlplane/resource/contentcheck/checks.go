@@ -58,6 +58,21 @@ func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *viola
 	c.Through(func(slow func(context.Context)) { slow(context.Background()) }).Check(base, graph, m, report)
 }
 
+// Tolerated implements registry.LenientCheck. Release 4 has accepted a lookup with any client, and such a file must still apply.
+func (c *Checks) Tolerated(graph *registry.Graph, key model.Key) (texts []string) {
+	steps := []model.Key{key}
+	if key.Kind == model.KindClient {
+		steps = graph.Dependents(key)
+	}
+	for _, step := range steps {
+		m, _ := graph.Find(step)
+		if _, asks := m.(*model.LookupJoin); asks {
+			texts = append(texts, c.Clients.Stored(graph, m)...)
+		}
+	}
+	return slices.Compact(texts)
+}
+
 // Through implements registry.SlowCheck.
 func (c *Checks) Through(run registry.Runner) registry.ContentCheck { return checking{c, run} }
 

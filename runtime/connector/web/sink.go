@@ -61,7 +61,7 @@ func newSink(declared *revision.Client, plan *revision.HTTPSink) (*sink, error) 
 		return nil, err
 	}
 	if c.endpoint.RequestURI() != "/" || c.endpoint.Fragment != "" {
-		return nil, c.settings.Invalid("endpoint", "must end behind host and port for an emitter; PATH gives the rest")
+		return nil, c.settings.Invalid("endpoint", "must end behind host and port for an emitter or a lookup; PATH gives the rest")
 	}
 	c.transport.DisableCompression = true
 	s, mediaType := &sink{link: newLink(c), plan: plan}, plan.MediaType
