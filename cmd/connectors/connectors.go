@@ -31,9 +31,9 @@ type connectors struct {
 
 // Registry returns the openers. Endpoints take their records from one table, and handles meet their steps in the other.
 // Emitters may write files within some folders, and ingestors may read those within others.
-func Registry(written, read []string) func(*intake.Table, *application.Table) connector.Registry {
+func Registry(written, read []string, readByDomain string) func(*intake.Table, *application.Table) connector.Registry {
 	return func(table *intake.Table, clients *application.Table) connector.Registry {
-		return connector.NewRegistry(connectors{table, clients, written, read}).WithAskers(map[string]connector.AskerOpener{
+		return connector.NewRegistry(connectors{table, clients, written, files.Folders{Shared: read, ByDomain: readByDomain}}).WithAskers(map[string]connector.AskerOpener{
 			"POSTGRES": postgres.OpenAsker, "REDIS": redis.OpenAsker, "HTTP": web.OpenAsker,
 		})
 	}

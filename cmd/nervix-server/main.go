@@ -126,7 +126,8 @@ func serve(settings *setting.Server, out, log io.Writer) error {
 	shutdown := server.NewShutdown(settings.ShutdownTimeout, logger, exit)
 	go obey(signals, shutdown, os.Exit)
 	node, err := server.Open(ctx, server.Config{
-		Settings: settings, Version: version, Logger: logger, Connectors: connectors.Registry(settings.SinkFolders, settings.SourceFolders), Checks: connectors.Checks(), Fatal: exit, Shutdown: shutdown,
+		Settings: settings, Version: version, Logger: logger, Checks: connectors.Checks(), Fatal: exit, Shutdown: shutdown,
+		Connectors:   connectors.Registry(settings.SinkFolders, settings.SourceFolders, settings.DomainSourceDir),
 		HostIdentity: hostidentity.New(settings.HostIdentityDomains, settings.HostIdentityEndpoints).For,
 	})
 	if err != nil {

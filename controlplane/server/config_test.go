@@ -33,7 +33,7 @@ var others = map[string]string{
 	"shutdown-timeout": "40s", "drain-timeout": "1s", "entity-gate-timeout": "1s", "alteration-drain-timeout": "1s",
 	"resource-max-files": "2", "resource-max-size": "1MiB", "resource-max-uploads": "2", "client-files": "testdata",
 	"new-users-are-admins": "true", "secrets-dir": "testdata", "sink-folders": "testdata", "source-folders": "testdata", "audit-log": "audit",
-	"host-identity-domains": "shop", "host-identity-endpoints": "https://a",
+	"host-identity-domains": "shop", "host-identity-endpoints": "https://a", "domain-source-dir": "testdata",
 	"interconnect-listen": "a:1", "interconnect-endpoint": "a:1", "interconnect-certificate": "c", "interconnect-key": "k", "interconnect-ca": "a",
 	"seeds": "a:1, b:2", "found-cluster": "true", "replica-count": "2", "node-unavailability-interval": "3s", "grpc-endpoint": "a:1", "http-endpoint": "a:1", "https-endpoint": "a:1",
 	"console-listen": "", "console-endpoint": "a:1", "console-origin": "https://a",
@@ -69,7 +69,7 @@ func TestEverySettingCounts(t *testing.T) {
 				_, err := superuserPassword(settings)
 				require.ErrorIs(t, err, failure.CodeInvalidSetting)
 			case "log-level", "log-format": // The program makes the logger, and tests these.
-			case "sink-folders", "source-folders", "host-identity-domains", "host-identity-endpoints": // The program gives them to the connectors; scenarios show it.
+			case "sink-folders", "source-folders", "domain-source-dir", "host-identity-domains", "host-identity-endpoints": // The program gives them to the connectors; scenarios show it.
 			case "describe-store", "recover-cluster", "rejoin-cluster", "rejoin-anyway": // They act on a store; the tests of a lost majority show it.
 			default:
 				require.NotEqual(t, base, configure(settings))

@@ -516,7 +516,7 @@ func (c *AzureBlob) Fields() []Field {
 
 // Folder has the settings of a client of TYPE FOLDER.
 type Folder struct {
-	// Path: Absolute path of a folder that exists, within one that the server allows: by --sink-folders for an emitter, and by --source-folders for an ingestor.
+	// Path: Absolute path of a folder that exists, within one that the server allows: by --sink-folders for an emitter, and by --source-folders or --domain-source-dir for an ingestor.
 	Path string
 }
 

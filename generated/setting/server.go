@@ -138,10 +138,14 @@ type Server struct {
 	// commas. Without this setting they cannot write anywhere. Flag --sink-folders, environment
 	// NERVIX_SINK_FOLDERS, empty by default.
 	SinkFolders []string
-	// SourceFolders: folder in which FROM FILES may read; may be repeated, or separated by commas.
-	// Without this setting it cannot read any folder. Flag --source-folders, environment
-	// NERVIX_SOURCE_FOLDERS, empty by default.
+	// SourceFolders: folder in which FROM FILES of every domain may read; may be repeated, or
+	// separated by commas. Without this setting or --domain-source-dir it cannot read any folder.
+	// Flag --source-folders, environment NERVIX_SOURCE_FOLDERS, empty by default.
 	SourceFolders []string
+	// DomainSourceDir: directory with a folder or link DOMAIN for each domain, in which FROM FILES of
+	// only that domain may read. Keep the directory outside --source-folders. Flag
+	// --domain-source-dir, environment NERVIX_DOMAIN_SOURCE_DIR, empty by default.
+	DomainSourceDir string
 	// HostIdentityDomains: domain whose clients may log in with the cloud identity of this host or
 	// pod; may be repeated, or separated by commas. Users with CHANGE on that domain can then use
 	// every right of the identity. Without this setting the server never looks for one. Flag
@@ -453,7 +457,8 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.BoolVarP(&s.NewUsersAreAdmins, "new-users-are-admins", "", s.NewUsersAreAdmins, "Makes CREATE USER grant ADMIN on the cluster, for scripts that do not use GRANT. Otherwise a new user has no rights. Environment: NERVIX_NEW_USERS_ARE_ADMINS")
 	flags.StringVarP(&s.SecretsDir, "secrets-dir", "", s.SecretsDir, "Directory of the secrets that clients and expressions name, each in a file DOMAIN/NAME. Environment: NERVIX_SECRETS_DIR")
 	flags.StringArrayVarP(&s.SinkFolders, "sink-folders", "", s.SinkFolders, "Folder in which clients of TYPE FOLDER may write; may be repeated, or separated by commas. Without this setting they cannot write anywhere. Environment: NERVIX_SINK_FOLDERS")
-	flags.StringArrayVarP(&s.SourceFolders, "source-folders", "", s.SourceFolders, "Folder in which FROM FILES may read; may be repeated, or separated by commas. Without this setting it cannot read any folder. Environment: NERVIX_SOURCE_FOLDERS")
+	flags.StringArrayVarP(&s.SourceFolders, "source-folders", "", s.SourceFolders, "Folder in which FROM FILES of every domain may read; may be repeated, or separated by commas. Without this setting or --domain-source-dir it cannot read any folder. Environment: NERVIX_SOURCE_FOLDERS")
+	flags.StringVarP(&s.DomainSourceDir, "domain-source-dir", "", s.DomainSourceDir, "Directory with a folder or link DOMAIN for each domain, in which FROM FILES of only that domain may read. Keep the directory outside --source-folders. Environment: NERVIX_DOMAIN_SOURCE_DIR")
 	flags.StringArrayVarP(&s.HostIdentityDomains, "host-identity-domains", "", s.HostIdentityDomains, "Domain whose clients may log in with the cloud identity of this host or pod; may be repeated, or separated by commas. Users with CHANGE on that domain can then use every right of the identity. Without this setting the server never looks for one. Environment: NERVIX_HOST_IDENTITY_DOMAINS")
 	flags.StringArrayVarP(&s.HostIdentityEndpoints, "host-identity-endpoints", "", s.HostIdentityEndpoints, "Origin, such as https://storage.example.com, that may receive the host's token of Google or Azure, in addition to those clouds' own addresses; may be repeated, or separated by commas. Environment: NERVIX_HOST_IDENTITY_ENDPOINTS")
 	flags.StringVarP(&s.AuditLog, "audit-log", "", s.AuditLog, "File to which logins and changes are appended as JSON lines; it may be rotated by renaming. If it is not set or cannot be written, the lines go to standard error, whatever the log level. Environment: NERVIX_AUDIT_LOG")
@@ -965,6 +970,12 @@ func ServerSettings() []Description {
 			Flag:        "source-folders",
 			Group:       "Access",
 			Type:        "list",
+		},
+		{
+			Environment: "NERVIX_DOMAIN_SOURCE_DIR",
+			Flag:        "domain-source-dir",
+			Group:       "Access",
+			Type:        "path",
 		},
 		{
 			Environment: "NERVIX_HOST_IDENTITY_DOMAINS",

@@ -148,7 +148,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 		Content: d.config.Content, Secrets: d.config.Secrets, Guests: d.config.Guests, Saves: d.config.Store != nil, Evicted: d.Evicted,
 		Flow: summaries.Flow, Replayed: d.config.replayed, Ownership: d.config.Ownership, Stale: d.config.Stale, Permit: d.config.Permit, Rewind: d.config.Rewind,
 		Upgrading: d.config.Upgrading,
-		Offsets: d.held.Offsets(desired, d.layout.runs), Backlogs: d.held.Backlogs(desired, d.layout.runs), Sessions: d.held.Sessions(desired),
+		Offsets:   d.held.Offsets(desired, d.layout.runs), Backlogs: d.held.Backlogs(desired, d.layout.runs), Sessions: d.held.Sessions(desired),
 	}
 	if d.config.HostIdentity != nil {
 		env.HostIdentity = d.config.HostIdentity(desired.Domain)

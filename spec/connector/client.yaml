@@ -174,7 +174,7 @@ clients:
       - {name: authority_host, default: "https://login.microsoftonline.com", doc: URL of the authority.}
       - {name: connection_string, credential: true, doc: "Account, key or signature, and BlobEndpoint in one text."}
       - {name: endpoint, doc: "URL of the blobs of the account; without it, the host of the LOCATION, or else Azure's public cloud."}
-  - {type: FOLDER, settings: [{name: path, required: true, doc: "Absolute path of a folder that exists, within one that the server allows: by --sink-folders for an emitter, and by --source-folders for an ingestor."}]}
+  - {type: FOLDER, settings: [{name: path, required: true, doc: "Absolute path of a folder that exists, within one that the server allows: by --sink-folders for an emitter, and by --source-folders or --domain-source-dir for an ingestor."}]}
   - type: ICEBERG_REST
     groups: [header, timeout, tls]
     settings:

@@ -74,7 +74,7 @@ func (r *reading) path(name string) string { return filepath.Join(r.folder, "in"
 // start runs a source until stop is called or the test ends.
 func (r *reading) start() (stop func()) {
 	r.config.Notices, r.config.Progress = r.heard.Notices(), watermark.New(clock.Wall{}, true)
-	source, err := files.Folders{r.folder}.Open(r.t.Context(), r.config)
+	source, err := files.Folders{Shared: []string{r.folder}}.Open(r.t.Context(), r.config)
 	require.NoError(r.t, err)
 	ctx, cancel := context.WithCancel(r.t.Context())
 	ended := make(chan error, 1)

@@ -478,7 +478,7 @@ func TestNoOtherAnswerPassesForAnEmptyListing(t *testing.T) {
 
 func TestASourceStaysWithinItsFolder(t *testing.T) {
 	r, outside := newReading(t, "FOLDER"), t.TempDir()
-	_, err := files.Folders{outside}.Open(t.Context(), r.config)
+	_, err := files.Folders{Shared: []string{outside}}.Open(t.Context(), r.config)
 	require.ErrorContains(t, err, "--source-folders")
 	require.NoError(t, os.WriteFile(filepath.Join(outside, "private"), []byte("private"), 0o600))
 	r.put("../kept/a", "linked")

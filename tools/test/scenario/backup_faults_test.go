@@ -53,7 +53,7 @@ func serveWithPoints() int {
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
 	node, err := assembly.Open(ctx, assembly.Config{
-		Settings: settings, Logger: slog.New(slog.NewTextHandler(os.Stderr, nil)), Connectors: connectors.Registry(nil, nil), Checks: connectors.Checks(), Fatal: fatal,
+		Settings: settings, Logger: slog.New(slog.NewTextHandler(os.Stderr, nil)), Connectors: connectors.Registry(nil, nil, ""), Checks: connectors.Checks(), Fatal: fatal,
 		Reached: func(ctx context.Context, at backup.Point) {
 			_, _, _ = fetch(ctx, fmt.Sprintf("%s/%s/%s", test, at, settings.NodeID))
 		},

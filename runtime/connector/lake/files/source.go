@@ -3,6 +3,7 @@ package files
 import (
 	"context"
 	"math"
+	"path/filepath"
 	"sync/atomic"
 	"time"
 
@@ -28,7 +29,21 @@ const (
 )
 
 // Folders are those within which clients of TYPE FOLDER may read.
-type Folders []string
+type Folders struct {
+	// Shared are open to every domain.
+	Shared []string
+	// ByDomain is a directory in which each domain may read the folder with its name. It may be empty.
+	ByDomain string
+}
+
+// own returns the folder that only one domain may read; empty for none.
+func (f Folders) own(domain string) string {
+	folder := filepath.Join(f.ByDomain, domain)
+	if f.ByDomain == "" || filepath.Dir(folder) != filepath.Clean(f.ByDomain) {
+		return ""
+	}
+	return folder
+}
 
 // source belongs to the goroutine of Run.
 type source struct {
@@ -103,7 +118,7 @@ func (f Folders) Open(_ context.Context, config connector.SourceConfig) (connect
 	if s.format, err = file.NewFormat(config.Codec, config.Schema); err != nil {
 		return nil, err
 	}
-	if s.store, err = storage.OpenArchive(config.Client, s.below, config.Host, f); err != nil {
+	if s.store, err = storage.OpenArchive(config.Client, s.below, config.Host, f.Shared, f.own(config.Domain)); err != nil {
 		return nil, err
 	}
 	delivery := config.Delivery

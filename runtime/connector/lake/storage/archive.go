@@ -40,10 +40,14 @@ type Archive interface {
 	Close()
 }
 
-// OpenArchive is Open for a source.
-func OpenArchive(client *revision.Client, below location.Location, host connector.HostIdentity, folders []string) (Archive, error) {
+// OpenArchive is Open for a source. A FOLDER may also lie within own, the folder of its domain, unless that is empty.
+func OpenArchive(client *revision.Client, below location.Location, host connector.HostIdentity, folders []string, own string) (Archive, error) {
 	if client.System == "FOLDER" {
-		return openFolder(connector.SettingsOf(client), below, folders, "--source-folders")
+		flags := "--source-folders"
+		if own != "" {
+			flags += " or --domain-source-dir"
+		}
+		return openFolder(connector.SettingsOf(client), below, append([]string{own}, separated(folders)...), flags)
 	}
 	store, err := OpenRemote(client, below, host)
 	if err != nil {

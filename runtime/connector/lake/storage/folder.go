@@ -41,7 +41,7 @@ func openFolder(settings connector.Settings, below location.Location, folders []
 	if !filepath.IsAbs(c.Path) {
 		return nil, settings.Invalid("path", "must be absolute")
 	}
-	for _, given := range separated(folders) {
+	for _, given := range folders {
 		allowed, err := filepath.Abs(given)
 		if err != nil || given == "" {
 			continue

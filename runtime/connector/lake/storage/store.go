@@ -66,7 +66,7 @@ func Locate(client *revision.Client, text string) (location.Location, error) {
 // Open prepares the storage of a client for objects below a place, without a connection. A FOLDER must lie within one of folders.
 func Open(client *revision.Client, below location.Location, host connector.HostIdentity, folders []string) (Store, error) {
 	if client.System == "FOLDER" {
-		return openFolder(connector.SettingsOf(client), below, folders, "--sink-folders")
+		return openFolder(connector.SettingsOf(client), below, separated(folders), "--sink-folders")
 	}
 	return OpenRemote(client, below, host)
 }
