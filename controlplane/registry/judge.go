@@ -7,6 +7,7 @@ import (
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/generated/statement"
 )
 
 // affected lists the models to judge: those that the batch touched, in statement order, then those
@@ -101,6 +102,9 @@ func (b *batch) judge(key model.Key, m model.Model) {
 		report.Add("source", &failure.MissingTimestamp{Domain: b.base.domain, Ingestor: ingestor.Name})
 	}
 	contract.Resolve(m, b.graph, report)
+	if report.Upgrading && report.Count() == 0 {
+		refuseUnreleased(report, m)
+	}
 	if report.Count() == 0 {
 		b.functions(report, m)
 	}
@@ -109,6 +113,15 @@ func (b *batch) judge(key model.Key, m model.Model) {
 	}
 	for _, found := range report.Violations() {
 		b.add(found)
+	}
+}
+
+// refuseUnreleased refuses a model that the last release cannot decode, also where no rule names the new clause.
+// A plan thus fails before it is sent to a leader that cannot parse it.
+func refuseUnreleased(report *violation.Report, m model.Model) {
+	grown, can := any(&statement.CreateModel{Model: m}).(interface{ Unreleased() string })
+	if can && grown.Unreleased() != "" {
+		report.Add("name", &failure.ReleasePending{Feature: grown.Unreleased()})
 	}
 }
 
