@@ -18,6 +18,8 @@ type Log struct {
 	Opened atomic.Int64
 	// Takeover is nil unless the reader shares the log with other servers, as in a consumer group. It stays on the reader's node.
 	Takeover atomic.Pointer[Takeover]
+	// Unannounced tells that such a reader has failed to commit anything, so that a successor would find no sign of the reader.
+	Unannounced atomic.Bool
 }
 
 // Takeover tells how a reader has got a log that another server may have read before. It never changes.

@@ -297,7 +297,8 @@ type SinkConfig struct {
 	Ownership Ownership
 	// OfPeer reads the positions that the same emitter has saved on another server; nil for unreadable bytes. The result removes
 	// the indexes of those rows from fresh that the peer had written when their log was taken over.
-	OfPeer func(saved []byte) func(positions []ack.Position, fresh []int32) []int32
+	// unannounced is ack.Log.Unannounced of the last rows that any peer has written, if this peer wrote them.
+	OfPeer func(saved []byte, unannounced bool) func(positions []ack.Position, fresh []int32) []int32
 }
 
 // Positions remembers which rows a sink has written. The sink stores them together with the records.

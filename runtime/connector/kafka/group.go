@@ -156,7 +156,7 @@ func (g *groupMember) locateIn(ctx context.Context, p *partitions, offsets map[i
 			return err
 		}
 	}
-	g.announce(ctx, unannounced)
+	g.announce(ctx, p, unannounced)
 	if slices.Sort(unknown); len(unknown) > 0 && p.known.old && !atEnd {
 		p.gaps.repeated(unknown)
 	}

@@ -25,6 +25,8 @@ const (
 	peerSpan = 1 << 16
 	// nameHeader is the header that holds journal.name.
 	nameHeader = "emitter"
+	// unannouncedHeader marks the entries of rows whose reader had committed nothing to its group.
+	unannouncedHeader = "unannounced"
 )
 
 // journal is the stored form of the positions of one emitter, in a topic that others may share.
@@ -43,7 +45,11 @@ type journal struct {
 }
 
 // next returns the entries that store what has changed, for batches of at most some bytes.
-func (j *journal) next(written connector.Positions, batch int64) (entries []*outgoing) {
+func (j *journal) next(written connector.Positions, batch int64, unannounced bool) (entries []*outgoing) {
+	headers := []kgo.RecordHeader{{Key: nameHeader, Value: j.name}}
+	if unannounced {
+		headers = append(headers, kgo.RecordHeader{Key: unannouncedHeader})
+	}
 	whole := j.room <= 0
 	saved := written.AppendChanges(nil, whole)
 	if whole {
@@ -54,7 +60,7 @@ func (j *journal) next(written connector.Positions, batch int64) (entries []*out
 	for part := range slices.Chunk(saved, int(max(min(entryBytes, batch/2), 1))) {
 		entries = append(entries, &outgoing{Record: kgo.Record{
 			Topic: j.topic, Key: strconv.AppendInt([]byte(j.prefix), int64(j.entries), 10), Value: part,
-			Headers: []kgo.RecordHeader{{Key: nameHeader, Value: j.name}},
+			Headers: headers,
 		}})
 		j.entries++
 	}
@@ -75,7 +81,7 @@ func (j *journal) load(ctx context.Context, timeout time.Duration, into connecto
 }
 
 // peers returns the committed positions of each peer.
-func (j *journal) peers(ctx context.Context, timeout time.Duration) (saved [][]byte, err error) {
+func (j *journal) peers(ctx context.Context, timeout time.Duration) (peers []reading, err error) {
 	found, err := j.search(ctx, timeout, peerSpan, func(found readings) bool {
 		for _, each := range found {
 			if !each.begun {
@@ -84,12 +90,18 @@ func (j *journal) peers(ctx context.Context, timeout time.Duration) (saved [][]b
 		}
 		return len(found) > 0
 	})
-	for prefix, each := range found {
-		if prefix != j.prefix && !each.gap {
-			saved = append(saved, each.saved)
+	delete(found, j.prefix)
+	var latest int64
+	for _, each := range found {
+		latest = max(latest, each.offset)
+	}
+	for _, each := range found {
+		if !each.gap {
+			each.unannounced = each.unannounced && each.offset == latest // a later peer has given the group its offsets
+			peers = append(peers, each)
 		}
 	}
-	return saved, err
+	return peers, err
 }
 
 // search reads ever longer spans at the end of the topic, until it has found enough or has read everything.
@@ -144,6 +156,9 @@ type reading struct {
 	saved      []byte
 	next       int
 	begun, gap bool
+	// offset and unannounced are those of the last entry.
+	offset      int64
+	unannounced bool
 }
 
 func (r *reading) add(number int, value []byte) {
@@ -181,6 +196,8 @@ func (j *journal) read(ctx context.Context, timeout time.Duration, from, end int
 			if err == nil && (prefix == j.prefix || slices.ContainsFunc(record.Headers, j.isName)) {
 				found := into[prefix]
 				found.add(number, record.Value)
+				found.offset = record.Offset
+				found.unannounced = slices.ContainsFunc(record.Headers, func(h kgo.RecordHeader) bool { return h.Key == unannouncedHeader })
 				into[prefix] = found
 			}
 		}

@@ -467,6 +467,9 @@ func (m *member) commit(ctx context.Context, group []taken) ([]taken, error) {
 	}
 	for _, t := range group {
 		t.log.Committed.Store(t.record.Offset + 1)
+		if t.log.Unannounced.Load() {
+			t.log.Unannounced.Store(false)
+		}
 	}
 	return group, nil
 }

@@ -147,7 +147,8 @@ func (t *transactions) send(ctx context.Context, round []*outgoing) {
 	if len(t.fresh) == 0 {
 		return
 	}
-	entries := t.journal.next(t.written, t.producer.limits.batch)
+	announced := slices.ContainsFunc(t.positions, func(at ack.Position) bool { return at.Log == nil || !at.Log.Unannounced.Load() })
+	entries := t.journal.next(t.written, t.producer.limits.batch, !announced)
 	records := make([]*outgoing, len(t.fresh), len(t.fresh)+len(entries))
 	for i, index := range t.fresh {
 		records[i] = round[index]
@@ -185,8 +186,8 @@ func (t *transactions) findPeers(ctx context.Context) error {
 		return err
 	}
 	t.peers, t.searched = nil, began
-	for _, saved := range found {
-		without := t.producer.config.OfPeer(saved)
+	for _, peer := range found {
+		without := t.producer.config.OfPeer(peer.saved, peer.unannounced)
 		if without != nil {
 			t.peers = append(t.peers, without)
 		}

@@ -22,6 +22,8 @@ type trail struct {
 	// repeats lies just beyond where the partition ended when the group had no offset. A reader that begins before it is
 	// ack.Repeating. That includes the first reader of an empty partition, which must not seem later than its successor.
 	repeats int64
+	// unannounced tells that the first commit of the trail has failed. It is not stored.
+	unannounced bool
 }
 
 // trailFormat begins with the offset, because a tool may change an offset and keep its metadata.
@@ -35,6 +37,7 @@ func (at *partition) open(committed int64) {
 	if at.topic == [16]byte{} {
 		at.trail.repeats = 0
 	}
+	at.log.Unannounced.Store(at.trail.unannounced)
 	if !at.assigned.IsZero() {
 		at.log.Takeover.Store(&ack.Takeover{At: at.assigned, Committed: committed, Since: at.trail.since})
 	}
@@ -80,12 +83,22 @@ func (g *groupMember) findTrails(ctx context.Context, p *partitions, id kadm.Top
 }
 
 // announce commits new trails before anything is read, so that a successor continues a server that dies before it commits
-// a record. A failure must not stop the reader: it can only double rows, and the next commit has the trail too.
-func (g *groupMember) announce(ctx context.Context, before []*kgo.Record) {
-	if len(before) > 0 {
-		ctx, cancel := context.WithTimeout(ctx, commitTimeout)
-		defer cancel()
-		_ = g.progress.commit(ctx, before)
+// a record. A failure need not stop the reader: the journal of an emitter notes it, and the next commit has the trail too.
+func (g *groupMember) announce(ctx context.Context, p *partitions, before []*kgo.Record) {
+	if len(before) == 0 {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, commitTimeout)
+	defer cancel()
+	err := g.progress.commit(ctx, before)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, record := range before {
+		at := p.at(record.Partition)
+		at.trail.unannounced = err != nil
+		if at.log != nil {
+			at.log.Unannounced.Store(err != nil)
+		}
 	}
 }
 

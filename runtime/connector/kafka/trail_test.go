@@ -2,11 +2,14 @@ package kafka
 
 import (
 	"context"
+	"fmt"
 	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"nervix/runtime/ack"
 	"nervix/runtime/connector"
@@ -151,4 +154,29 @@ func TestAServerThatCommittedNoRecordIsContinuedUnlessItsGroupWasDeleted(t *test
 			x.holds([]string{"first", "third"})
 		})
 	}
+}
+
+func TestAServerThatCouldCommitNothingIsContinued(t *testing.T) {
+	t.Parallel()
+	r, x := newReader(t, new("g"), "earliest"), newExact(t)
+	copyTo := func(last string, by server) {
+		_, _ = kadm.NewClient(r.foreign).DeleteGroup(t.Context(), "g")
+		sink := x.open("e", by)
+		r.config.Sessions = &connector.Sessions{}
+		r.readTo(last, func(at ack.Position) {
+			x.write(sink, []connector.Message{{Payload: fmt.Append(nil, by, at.Offset), Position: &at}})
+		})
+	}
+	r.cluster.ControlKey(kmsg.OffsetCommit.Int16(), func(request kmsg.Request) (kmsg.Response, error, bool) {
+		topic := request.(*kmsg.OffsetCommitRequest).Topics[0]
+		answer := request.ResponseKind().(*kmsg.OffsetCommitResponse)
+		answer.Topics = []kmsg.OffsetCommitResponseTopic{{
+			Topic: topic.Topic, TopicID: topic.TopicID, Partitions: []kmsg.OffsetCommitResponseTopicPartition{{ErrorCode: kerr.UnknownServerError.Code}},
+		}}
+		return answer, nil, true
+	})
+	copyTo("0", "first")
+	copyTo("1", "second")
+	copyTo("0", "third") // it starts over
+	x.holds([]string{"first0", "second1", "third0"})
 }

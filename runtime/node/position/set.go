@@ -333,7 +333,7 @@ func (p *Set) Load(saved []byte) bool {
 }
 
 // OfPeer implements connector.SinkConfig.OfPeer.
-func OfPeer(saved []byte) func(positions []ack.Position, fresh []int32) []int32 {
+func OfPeer(saved []byte, unannounced bool) func(positions []ack.Position, fresh []int32) []int32 {
 	peer := &Set{}
 	if !peer.Load(saved) {
 		return nil
@@ -345,7 +345,7 @@ func OfPeer(saved []byte) func(positions []ack.Position, fresh []int32) []int32 
 			at := positions[index]
 			if at.Log != run.Log || at.Path != run.Path || (at.Item != 0) != (run.Item != 0) {
 				run = at
-				t = peer.takenOver(at)
+				t = peer.takenOver(at, unannounced)
 			}
 			if t == nil {
 				return false
@@ -359,13 +359,17 @@ func OfPeer(saved []byte) func(positions []ack.Position, fresh []int32) []int32 
 
 // takenOver returns the track of a peer that the reader of a position continues; nil for none. Without a takeover, two servers
 // may mean different records by the same log, such as the results of their windows.
-func (p *Set) takenOver(at ack.Position) *track {
+func (p *Set) takenOver(at ack.Position, unannounced bool) *track {
 	if at.Log == nil {
 		return nil
 	}
 	taken := at.Log.Takeover.Load()
 	t := p.tracks[trackID{at.Log.ID, at.Path, at.Item != 0}]
-	if taken == nil || t == nil || t.opened < taken.Since || t.floor > taken.Committed {
+	if taken == nil || t == nil || t.floor > taken.Committed {
+		return nil
+	}
+	// A group without offsets was deleted in order to start over, unless the peer could never give it any.
+	if t.opened < taken.Since && (!unannounced || at.Log.Opened.Load() != ack.Repeating) {
 		return nil
 	}
 	// Once the reader has committed all that the peer wrote, no row needs a search.
