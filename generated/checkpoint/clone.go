@@ -49,6 +49,39 @@ func (v *Capture) Clone() *Capture {
 	for i := range c.Tables {
 		c.Tables[i] = *v.Tables[i].Clone()
 	}
+	c.Skips = append(v.Skips[:0:0], v.Skips...)
+	c.Published = append(v.Published[:0:0], v.Published...)
+	for i := range c.Published {
+		c.Published[i] = *v.Published[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *OffsetSkip) Clone() *OffsetSkip {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *PublishedTable) Clone() *PublishedTable {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Columns = append(v.Columns[:0:0], v.Columns...)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ColumnName) Clone() *ColumnName {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 

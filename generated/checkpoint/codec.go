@@ -49,6 +49,34 @@ func (v *Offsets) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Capture) WireSize() canonical.Size {
+	size := canonical.SizeOf(7, 2)
+	if v.Loading {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	if len(v.Skips) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	if v.Commit != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(8, 0))
+	}
+	if v.CommitTime != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(9, 0))
+	}
+	if v.Delivered != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(10, 0))
+	}
+	if v.Interrupted != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	if len(v.Published) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Sessions) Encode() ([]byte, error) {
 	e := canonical.NewEncoder("Sessions", canonical.SizeOf(0, 1))

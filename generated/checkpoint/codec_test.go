@@ -27,7 +27,16 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.OpenFile(), canonical.SizeOf(3, 2), checkpoint.OpenFileToWire, checkpoint.OpenFileFromWire, (*checkpoint.OpenFile).Equal, (*checkpoint.OpenFile).Clone))
 	})
 	t.Run("Capture", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.Capture(), canonical.SizeOf(7, 2), checkpoint.CaptureToWire, checkpoint.CaptureFromWire, (*checkpoint.Capture).Equal, (*checkpoint.Capture).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.Capture(), canonical.SizeOf(10, 5), checkpoint.CaptureToWire, checkpoint.CaptureFromWire, (*checkpoint.Capture).Equal, (*checkpoint.Capture).Clone))
+	})
+	t.Run("OffsetSkip", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.OffsetSkip(), canonical.SizeOf(2, 0), checkpoint.OffsetSkipToWire, checkpoint.OffsetSkipFromWire, (*checkpoint.OffsetSkip).Equal, (*checkpoint.OffsetSkip).Clone))
+	})
+	t.Run("PublishedTable", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.PublishedTable(), canonical.SizeOf(3, 2), checkpoint.PublishedTableToWire, checkpoint.PublishedTableFromWire, (*checkpoint.PublishedTable).Equal, (*checkpoint.PublishedTable).Clone))
+	})
+	t.Run("ColumnName", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.ColumnName(), canonical.SizeOf(1, 1), checkpoint.ColumnNameToWire, checkpoint.ColumnNameFromWire, (*checkpoint.ColumnName).Equal, (*checkpoint.ColumnName).Clone))
 	})
 	t.Run("CapturedTable", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.CapturedTable(), canonical.SizeOf(2, 3), checkpoint.CapturedTableToWire, checkpoint.CapturedTableFromWire, (*checkpoint.CapturedTable).Equal, (*checkpoint.CapturedTable).Clone))

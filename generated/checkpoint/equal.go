@@ -62,7 +62,46 @@ func (a *Capture) Equal(b *Capture) bool {
 		a.First == b.First &&
 		a.Next == b.Next &&
 		a.Asked == b.Asked &&
-		equalCheckpointCapturedTableLists(a.Tables, b.Tables)
+		equalCheckpointCapturedTableLists(a.Tables, b.Tables) &&
+		a.Loading == b.Loading &&
+		equalCheckpointOffsetSkipLists(a.Skips, b.Skips) &&
+		a.Commit == b.Commit &&
+		a.CommitTime == b.CommitTime &&
+		a.Delivered == b.Delivered &&
+		a.Interrupted == b.Interrupted &&
+		equalCheckpointPublishedTableLists(a.Published, b.Published)
+}
+
+// Equal compares all fields deeply.
+func (a *OffsetSkip) Equal(b *OffsetSkip) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Position == b.Position &&
+		a.Next == b.Next
+}
+
+// Equal compares all fields deeply.
+func (a *PublishedTable) Equal(b *PublishedTable) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.OID == b.OID &&
+		a.Name == b.Name &&
+		a.Member == b.Member &&
+		a.Root == b.Root &&
+		a.File == b.File &&
+		a.Attached == b.Attached &&
+		equalCheckpointColumnNameLists(a.Columns, b.Columns)
+}
+
+// Equal compares all fields deeply.
+func (a *ColumnName) Equal(b *ColumnName) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.Number == b.Number
 }
 
 // Equal compares all fields deeply.
@@ -221,6 +260,33 @@ func equalCheckpointOpenFileLists(a, b []OpenFile) bool {
 
 //go:noinline
 func equalCheckpointCapturedTableLists(a, b []CapturedTable) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalCheckpointOffsetSkipLists(a, b []OffsetSkip) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalCheckpointPublishedTableLists(a, b []PublishedTable) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalCheckpointColumnNameLists(a, b []ColumnName) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
 		same = a[i].Equal(&b[i])

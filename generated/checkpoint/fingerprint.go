@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "dbe2fbfdd21be29c29afa1a705534c305c40f834ed6f53405c1ec7d40d8c5464"
+const Fingerprint = "bb2485c5176972d9efd980b219c708ad06f2c09ab87124891a80c794c55afea6"
 
 var releases = [...]string{
 	"65f4ef5864b516f74a9a8fa3e17a4937ce8d3e5df27b08b923d7b67ff946c5f9",

@@ -78,8 +78,60 @@ type Capture struct {
 	// Asked: The end of the WAL when the snapshot or the REWIND was asked for. Earlier changes that
 	// cannot be read are skipped.
 	Asked uint64
-	// Tables: Those of the publication; none without a snapshot.
+	// Tables: Those of the publication, and the attached partitions that are being read; none without
+	// a snapshot.
 	Tables []CapturedTable
+	// Loading: The snapshot with which the count began is not complete.
+	Loading bool
+	// Skips: Those that lie behind Position.
+	Skips []OffsetSkip
+	// Commit: No transaction with changes commits between this place and Position; 0 if that is not
+	// known.
+	Commit uint64
+	// CommitTime: That of the transaction which commits at Commit, in Unix microseconds; 0 without
+	// such a transaction.
+	CommitTime int64
+	// Delivered: Every change that was delivered commits before this place; 0 while a stream runs,
+	// and so after a crash.
+	Delivered uint64
+	// Interrupted: Why the source waits for a REWIND; empty if it does not.
+	Interrupted string
+	// Published: The tables and partitions at the last look, by ascending OID.
+	Published []PublishedTable
+}
+
+// OffsetSkip: Offsets that no change may get, because other rows may have had them.
+type OffsetSkip struct {
+	// Position: A place in the WAL.
+	Position uint64
+	// Next: The lowest offset of the changes that commit at that place or later.
+	Next int64
+}
+
+// PublishedTable: A table whose changes a publication has.
+type PublishedTable struct {
+	// OID: That of the table.
+	OID uint32
+	// Name: Its name in messages.
+	Name string
+	// Member: The OID of the entry in the publication that covers the table.
+	Member uint32
+	// Root: The table under whose name the changes of a partition come; 0 for its own name.
+	Root uint32
+	// File: The relfilenode of a partition that has a Root.
+	File uint32
+	// Attached: The transaction that has made it a partition; 0 for any other table.
+	Attached uint32
+	// Columns: The present and former names of the columns that fields read.
+	Columns []ColumnName
+}
+
+// ColumnName: One name that a column has had.
+type ColumnName struct {
+	// Name: The name.
+	Name string
+	// Number: The attnum of the column.
+	Number uint32
 }
 
 // CapturedTable: The snapshot of one table.

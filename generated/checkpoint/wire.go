@@ -23,7 +23,7 @@ func OffsetsToWire(e *canonical.Encoder, v *Offsets) {
 		}
 	}
 	e.Uint64(24, v.Rewind)
-	if v.Capture != nil && e.Enter("capture", 5, canonical.SizeOf(7, 2)) {
+	if v.Capture != nil && e.Enter("capture", 5, v.Capture.WireSize()) {
 		CaptureToWire(e, v.Capture)
 		e.Leave()
 	}
@@ -126,6 +126,21 @@ func CaptureToWire(e *canonical.Encoder, v *Capture) {
 			CapturedTableToWire(e, &v.Tables[i])
 		}
 	}
+	e.Bool(96, v.Loading)
+	if e.List("skips", 2, len(v.Skips), canonical.SizeOf(2, 0)) {
+		for i := 0; e.Element(i); i++ {
+			OffsetSkipToWire(e, &v.Skips[i])
+		}
+	}
+	e.Uint64(56, v.Commit)
+	e.Int64(64, v.CommitTime)
+	e.Uint64(72, v.Delivered)
+	e.Text("interrupted", 3, v.Interrupted)
+	if e.List("published", 4, len(v.Published), canonical.SizeOf(3, 2)) {
+		for i := 0; e.Element(i); i++ {
+			PublishedTableToWire(e, &v.Published[i])
+		}
+	}
 }
 
 // CaptureFromWire reads the wire form of the record.
@@ -144,6 +159,78 @@ func CaptureFromWire(d *canonical.Decoder, v *Capture) {
 			CapturedTableFromWire(d, &v.Tables[i])
 		}
 	}
+	v.Loading = d.Bool(96)
+	if n := d.List("skips", 2); n > 0 {
+		v.Skips = make([]OffsetSkip, n)
+		for i := 0; d.Element(i); i++ {
+			OffsetSkipFromWire(d, &v.Skips[i])
+		}
+	}
+	v.Commit = d.Uint64(56)
+	v.CommitTime = d.Int64(64)
+	v.Delivered = d.Uint64(72)
+	v.Interrupted = d.Text("interrupted", 3)
+	if n := d.List("published", 4); n > 0 {
+		v.Published = make([]PublishedTable, n)
+		for i := 0; d.Element(i); i++ {
+			PublishedTableFromWire(d, &v.Published[i])
+		}
+	}
+}
+
+// OffsetSkipToWire fills the wire form of the record.
+func OffsetSkipToWire(e *canonical.Encoder, v *OffsetSkip) {
+	e.Uint64(0, v.Position)
+	e.Int64(8, v.Next)
+}
+
+// OffsetSkipFromWire reads the wire form of the record.
+func OffsetSkipFromWire(d *canonical.Decoder, v *OffsetSkip) {
+	v.Position = d.Uint64(0)
+	v.Next = d.Int64(8)
+}
+
+// PublishedTableToWire fills the wire form of the record.
+func PublishedTableToWire(e *canonical.Encoder, v *PublishedTable) {
+	e.Uint32(0, v.OID)
+	e.Text("name", 0, v.Name)
+	e.Uint32(4, v.Member)
+	e.Uint32(8, v.Root)
+	e.Uint32(12, v.File)
+	e.Uint32(16, v.Attached)
+	if e.List("columns", 1, len(v.Columns), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			ColumnNameToWire(e, &v.Columns[i])
+		}
+	}
+}
+
+// PublishedTableFromWire reads the wire form of the record.
+func PublishedTableFromWire(d *canonical.Decoder, v *PublishedTable) {
+	v.OID = d.Uint32(0)
+	v.Name = d.Text("name", 0)
+	v.Member = d.Uint32(4)
+	v.Root = d.Uint32(8)
+	v.File = d.Uint32(12)
+	v.Attached = d.Uint32(16)
+	if n := d.List("columns", 1); n > 0 {
+		v.Columns = make([]ColumnName, n)
+		for i := 0; d.Element(i); i++ {
+			ColumnNameFromWire(d, &v.Columns[i])
+		}
+	}
+}
+
+// ColumnNameToWire fills the wire form of the record.
+func ColumnNameToWire(e *canonical.Encoder, v *ColumnName) {
+	e.Text("name", 0, v.Name)
+	e.Uint32(0, v.Number)
+}
+
+// ColumnNameFromWire reads the wire form of the record.
+func ColumnNameFromWire(d *canonical.Decoder, v *ColumnName) {
+	v.Name = d.Text("name", 0)
+	v.Number = d.Uint32(0)
 }
 
 // CapturedTableToWire fills the wire form of the record.

@@ -556,6 +556,16 @@ func (v *ProbeAnswer) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *SourceProgress) WireSize() canonical.Size {
+	size := canonical.SizeOf(4, 1)
+	if v.Snapshot != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(5, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Progresses) Encode() ([]byte, error) {
 	e := canonical.NewEncoder("Progresses", canonical.SizeOf(0, 2))

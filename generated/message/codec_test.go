@@ -267,7 +267,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("SourceProgress", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.SourceProgress(), canonical.SizeOf(4, 1), message.SourceProgressToWire, message.SourceProgressFromWire, (*message.SourceProgress).Equal, (*message.SourceProgress).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.SourceProgress(), canonical.SizeOf(5, 1), message.SourceProgressToWire, message.SourceProgressFromWire, (*message.SourceProgress).Equal, (*message.SourceProgress).Clone))
 	})
 	t.Run("Progresses", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Progresses]{

@@ -415,7 +415,8 @@ func (a *SourceProgress) Equal(b *SourceProgress) bool {
 		a.Run == b.Run &&
 		a.Started == b.Started &&
 		a.Stalled == b.Stalled &&
-		a.Latest == b.Latest
+		a.Latest == b.Latest &&
+		a.Snapshot == b.Snapshot
 }
 
 // Equal compares all fields deeply.

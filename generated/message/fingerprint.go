@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "e9418c7a9ff8a3e6f1260f4dab39bc35f8787d6259ebb406db32b75deba29581"
+const Fingerprint = "6727627f0299dbcb4f646ec0e36550fb1046faab8d7093918f9e7cc32f6e6ac2"

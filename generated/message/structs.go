@@ -413,6 +413,9 @@ type SourceProgress struct {
 	Stalled int64
 	// Latest: The latest time that it has read. In a question, the time from which it shall go on.
 	Latest int64
+	// Snapshot: The number of its first snapshot that is not complete: 1 at the beginning, and N + 1
+	// for rewind N. 0 for a source without snapshots.
+	Snapshot uint64
 }
 
 // Progresses: Asks for the progress of ingestors, and answers for those that run.

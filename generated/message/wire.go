@@ -813,6 +813,7 @@ func SourceProgressToWire(e *canonical.Encoder, v *SourceProgress) {
 	e.Bool(64, v.Started)
 	e.Int64(16, v.Stalled)
 	e.Int64(24, v.Latest)
+	e.Uint64(32, v.Snapshot)
 }
 
 // SourceProgressFromWire reads the wire form of the record.
@@ -822,12 +823,13 @@ func SourceProgressFromWire(d *canonical.Decoder, v *SourceProgress) {
 	v.Started = d.Bool(64)
 	v.Stalled = d.Int64(16)
 	v.Latest = d.Int64(24)
+	v.Snapshot = d.Uint64(32)
 }
 
 // ProgressesToWire fills the wire form of the record.
 func ProgressesToWire(e *canonical.Encoder, v *Progresses) {
 	e.Text("domain", 0, v.Domain)
-	if e.List("sources", 1, len(v.Sources), canonical.SizeOf(4, 1)) {
+	if e.List("sources", 1, len(v.Sources), canonical.Longest(v.Sources, (*SourceProgress).WireSize)) {
 		for i := 0; e.Element(i); i++ {
 			SourceProgressToWire(e, &v.Sources[i])
 		}

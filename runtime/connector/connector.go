@@ -47,6 +47,9 @@ type Payloads struct {
 	Arrived int64
 	// Piece is nil unless a sender waits for an answer about the records.
 	Piece *Piece
+	// Undecodable is told during Admit of each of Records that the codec refuses. It returns a payload to try in its place, or nil.
+	// Undecodable itself may be nil.
+	Undecodable func(record int) []byte
 }
 
 // Size returns the bytes of the records, without headers.

@@ -1,6 +1,7 @@
 package execution
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -8,6 +9,7 @@ import (
 	"nervix/runtime/node"
 	"nervix/runtime/node/kinds"
 	"nervix/runtime/partition"
+	"nervix/runtime/watermark"
 )
 
 // flow is what a step takes from and gives to.
@@ -24,6 +26,8 @@ type flow struct {
 	dated, redates bool
 	// finite tells an ingestor that reads its files once.
 	finite bool
+	// snapshot is the watermark.SnapshotNumber of an ingestor that takes a snapshot, and 0 for any other step.
+	snapshot uint64
 	// wait and onward are those of kinds.WaitOf.
 	wait   time.Duration
 	onward bool
@@ -50,6 +54,9 @@ func (s flowOf) VisitIngestor(plan *revision.Ingestor) *flow {
 	f := &flow{to: s.targets(plan.Routes), dated: plan.TimestampColumn != nil}
 	files, is := plan.Source.(*revision.FileSource)
 	f.finite = is && files.Every == 0
+	if capture, is := plan.Source.(*revision.PostgresSource); is && !capture.WithoutSnapshot {
+		f.snapshot = watermark.SnapshotNumber(cmp.Or(plan.Rewind, &revision.Rewind{}).Number)
+	}
 	if plan.GeneralRoute != nil {
 		f.to = append(f.to, s.names(plan.GeneralRoute.Relay)...)
 	}

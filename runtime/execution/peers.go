@@ -92,7 +92,7 @@ func (p *Peers) state(ctx context.Context, from interconnect.Peer, offer *messag
 	return io.NopCloser(bytes.NewReader(rows)), int64(len(rows)), err
 }
 
-func (p *Peers) progress(_ context.Context, _ interconnect.Peer, question *message.Progresses) (*message.Progresses, error) {
+func (p *Peers) progress(_ context.Context, from interconnect.Peer, question *message.Progresses) (*message.Progresses, error) {
 	d, err := p.running(question.Domain)
 	if err != nil {
 		return nil, err
@@ -100,7 +100,11 @@ func (p *Peers) progress(_ context.Context, _ interconnect.Peer, question *messa
 	answer := &message.Progresses{Domain: question.Domain}
 	for _, asked := range question.Sources {
 		if ingestor := d.Snapshot().Ingestor(asked.Ingestor); ingestor != nil {
-			answer.Sources = append(answer.Sources, ingestor.Progress().Answer(asked))
+			told := ingestor.Progress().Answer(asked)
+			if !from.SameBuild { // A node of release 4 would refuse the answer.
+				told.Snapshot = 0
+			}
+			answer.Sources = append(answer.Sources, told)
 		}
 	}
 	return answer, nil

@@ -31,7 +31,9 @@ func (s *Snapshot) followSources(present remoteWatermarks, read func()) remoteWa
 			finite := before.finite && !s.env.Replayed // in a replay, all inputs end together
 			for _, host := range s.layout.hosts[ingestor] {
 				if local, runs := s.byID[ingestor]; host != s.layout.self {
-					sources = append(sources, node.Source{Name: name, Progress: next.take(present, host, ingestor.Name, read), Dated: before.dated, Finite: finite})
+					remote := next.take(present, host, ingestor.Name, read)
+					remote.ExpectSnapshot(before.snapshot)
+					sources = append(sources, node.Source{Name: name, Progress: remote, Dated: before.dated, Finite: finite})
 				} else if runs {
 					sources = append(sources, node.Source{Name: name, Progress: local.task.Progress(), Dated: before.dated, Finite: finite})
 				}

@@ -13,6 +13,7 @@ type Progress interface {
 	Started() bool
 	Confirmed() int64
 	ChecksBacklog() bool
+	InSnapshot() bool
 	Resume(latest int64)
 }
 
@@ -33,6 +34,8 @@ type Remote struct {
 	// resumed tells that the source knows latest.
 	latest  int64
 	resumed bool
+	// snapshot is the number that ExpectSnapshot was given.
+	snapshot uint64
 }
 
 // NewRemote returns the progress of an ingestor that has not answered yet. Each method of Progress calls read, which must be quick.
@@ -65,7 +68,9 @@ func (s *Source) Answer(question message.SourceProgress) message.SourceProgress 
 	if question.Run != s.run {
 		s.Resume(question.Latest)
 	}
-	return message.SourceProgress{Ingestor: question.Ingestor, Run: s.run, Started: s.Started(), Stalled: s.Stalled(), Latest: s.Confirmed()}
+	answer := message.SourceProgress{Ingestor: question.Ingestor, Run: s.run, Started: s.Started(), Stalled: s.Stalled(), Latest: s.Confirmed()}
+	s.update(func() { answer.Snapshot = s.incomplete })
+	return answer
 }
 
 // Hear records the answer to a question at the domain time now. answer is nil if the node gave no answer, and the source

@@ -81,6 +81,8 @@ type Source struct {
 	finished bool
 	// listed tells that it reads files.
 	listed bool
+	// snapshot is the number of its latest snapshot, and incomplete that of the first which is not complete. Both are 0 without any.
+	snapshot, incomplete uint64
 }
 
 // pace tells a delayed stream from a backlog. Both keep a source busy with old rows, but the times of the stream

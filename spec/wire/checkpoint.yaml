@@ -48,7 +48,34 @@ structs:
       - {name: First, type: i64, doc: The offset at which the count began. It names the log.}
       - {name: Next, type: i64, doc: The offset of the next record.}
       - {name: Asked, type: u64, doc: The end of the WAL when the snapshot or the REWIND was asked for. Earlier changes that cannot be read are skipped.}
-      - {name: Tables, type: "[]CapturedTable", doc: Those of the publication; none without a snapshot.}
+      - {name: Tables, type: "[]CapturedTable", doc: "Those of the publication, and the attached partitions that are being read; none without a snapshot."}
+      - {name: Loading, type: bool, doc: The snapshot with which the count began is not complete.}
+      - {name: Skips, type: "[]OffsetSkip", doc: Those that lie behind Position.}
+      - {name: Commit, type: u64, doc: "No transaction with changes commits between this place and Position; 0 if that is not known."}
+      - {name: CommitTime, type: i64, doc: "That of the transaction which commits at Commit, in Unix microseconds; 0 without such a transaction."}
+      - {name: Delivered, type: u64, doc: "Every change that was delivered commits before this place; 0 while a stream runs, and so after a crash."}
+      - {name: Interrupted, type: string, doc: Why the source waits for a REWIND; empty if it does not.}
+      - {name: Published, type: "[]PublishedTable", doc: "The tables and partitions at the last look, by ascending OID."}
+  - name: OffsetSkip
+    doc: Offsets that no change may get, because other rows may have had them.
+    fields:
+      - {name: Position, type: u64, doc: A place in the WAL.}
+      - {name: Next, type: i64, doc: The lowest offset of the changes that commit at that place or later.}
+  - name: PublishedTable
+    doc: A table whose changes a publication has.
+    fields:
+      - {name: OID, type: u32, doc: That of the table.}
+      - {name: Name, type: string, doc: Its name in messages.}
+      - {name: Member, type: u32, doc: The OID of the entry in the publication that covers the table.}
+      - {name: Root, type: u32, doc: The table under whose name the changes of a partition come; 0 for its own name.}
+      - {name: File, type: u32, doc: The relfilenode of a partition that has a Root.}
+      - {name: Attached, type: u32, doc: The transaction that has made it a partition; 0 for any other table.}
+      - {name: Columns, type: "[]ColumnName", doc: The present and former names of the columns that fields read.}
+  - name: ColumnName
+    doc: One name that a column has had.
+    fields:
+      - {name: Name, type: string, doc: The name.}
+      - {name: Number, type: u32, doc: The attnum of the column.}
   - name: CapturedTable
     doc: The snapshot of one table.
     fields:

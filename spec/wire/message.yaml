@@ -325,6 +325,7 @@ structs:
       - {name: Started, type: bool, doc: It has come far enough to deliver.}
       - {name: Stalled, type: i64, doc: The domain time that this run has been stalled for.}
       - {name: Latest, type: i64, doc: "The latest time that it has read. In a question, the time from which it shall go on."}
+      - {name: Snapshot, type: u64, doc: "The number of its first snapshot that is not complete: 1 at the beginning, and N + 1 for rewind N. 0 for a source without snapshots."}
   - name: Progresses
     doc: Asks for the progress of ingestors, and answers for those that run.
     fields:

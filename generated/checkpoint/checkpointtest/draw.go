@@ -99,6 +99,69 @@ func DrawCapture(t *rapid.T, depth int) *checkpoint.Capture {
 		Tables: canonicaltest.List(t, "Tables", 0, max(0, min(3, depth)), func() checkpoint.CapturedTable {
 			return *DrawCapturedTable(t, depth-1)
 		}),
+		Loading: rapid.Bool().Draw(t, "Loading"),
+		Skips: canonicaltest.List(t, "Skips", 0, max(0, min(3, depth)), func() checkpoint.OffsetSkip {
+			return *DrawOffsetSkip(t, depth-1)
+		}),
+		Commit:      rapid.Uint64().Draw(t, "Commit"),
+		CommitTime:  rapid.Int64().Draw(t, "CommitTime"),
+		Delivered:   rapid.Uint64().Draw(t, "Delivered"),
+		Interrupted: canonicaltest.Text().Draw(t, "Interrupted"),
+		Published: canonicaltest.List(t, "Published", 0, max(0, min(3, depth)), func() checkpoint.PublishedTable {
+			return *DrawPublishedTable(t, depth-1)
+		}),
+	}
+}
+
+// OffsetSkip draws values of any shape.
+func OffsetSkip() *rapid.Generator[*checkpoint.OffsetSkip] {
+	return rapid.Custom(func(t *rapid.T) *checkpoint.OffsetSkip {
+		return DrawOffsetSkip(t, canonicaltest.Depth)
+	})
+}
+
+// DrawOffsetSkip draws a value that nests freely for depth levels.
+func DrawOffsetSkip(t *rapid.T, _ int) *checkpoint.OffsetSkip {
+	return &checkpoint.OffsetSkip{
+		Position: rapid.Uint64().Draw(t, "Position"),
+		Next:     rapid.Int64().Draw(t, "Next"),
+	}
+}
+
+// PublishedTable draws values of any shape.
+func PublishedTable() *rapid.Generator[*checkpoint.PublishedTable] {
+	return rapid.Custom(func(t *rapid.T) *checkpoint.PublishedTable {
+		return DrawPublishedTable(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPublishedTable draws a value that nests freely for depth levels.
+func DrawPublishedTable(t *rapid.T, depth int) *checkpoint.PublishedTable {
+	return &checkpoint.PublishedTable{
+		OID:      rapid.Uint32().Draw(t, "OID"),
+		Name:     canonicaltest.Text().Draw(t, "Name"),
+		Member:   rapid.Uint32().Draw(t, "Member"),
+		Root:     rapid.Uint32().Draw(t, "Root"),
+		File:     rapid.Uint32().Draw(t, "File"),
+		Attached: rapid.Uint32().Draw(t, "Attached"),
+		Columns: canonicaltest.List(t, "Columns", 0, max(0, min(3, depth)), func() checkpoint.ColumnName {
+			return *DrawColumnName(t, depth-1)
+		}),
+	}
+}
+
+// ColumnName draws values of any shape.
+func ColumnName() *rapid.Generator[*checkpoint.ColumnName] {
+	return rapid.Custom(func(t *rapid.T) *checkpoint.ColumnName {
+		return DrawColumnName(t, canonicaltest.Depth)
+	})
+}
+
+// DrawColumnName draws a value that nests freely for depth levels.
+func DrawColumnName(t *rapid.T, _ int) *checkpoint.ColumnName {
+	return &checkpoint.ColumnName{
+		Name:   canonicaltest.Text().Draw(t, "Name"),
+		Number: rapid.Uint32().Draw(t, "Number"),
 	}
 }
 

@@ -80,7 +80,58 @@ struct Capture {
   # The end of the WAL when the snapshot or the REWIND was asked for. Earlier changes that cannot
   # be read are skipped.
   tables @8 :List(CapturedTable);
-  # Those of the publication; none without a snapshot.
+  # Those of the publication, and the attached partitions that are being read; none without a
+  # snapshot.
+  loading @9 :Bool;
+  # The snapshot with which the count began is not complete.
+  skips @10 :List(OffsetSkip);
+  # Those that lie behind Position.
+  commit @11 :UInt64;
+  # No transaction with changes commits between this place and Position; 0 if that is not known.
+  commitTime @12 :Int64;
+  # That of the transaction which commits at Commit, in Unix microseconds; 0 without such a
+  # transaction.
+  delivered @13 :UInt64;
+  # Every change that was delivered commits before this place; 0 while a stream runs, and so after
+  # a crash.
+  interrupted @14 :Text;
+  # Why the source waits for a REWIND; empty if it does not.
+  published @15 :List(PublishedTable);
+  # The tables and partitions at the last look, by ascending OID.
+}
+
+struct OffsetSkip {
+  # Offsets that no change may get, because other rows may have had them.
+  position @0 :UInt64;
+  # A place in the WAL.
+  next @1 :Int64;
+  # The lowest offset of the changes that commit at that place or later.
+}
+
+struct PublishedTable {
+  # A table whose changes a publication has.
+  oid @0 :UInt32;
+  # That of the table.
+  name @1 :Text;
+  # Its name in messages.
+  member @2 :UInt32;
+  # The OID of the entry in the publication that covers the table.
+  root @3 :UInt32;
+  # The table under whose name the changes of a partition come; 0 for its own name.
+  file @4 :UInt32;
+  # The relfilenode of a partition that has a Root.
+  attached @5 :UInt32;
+  # The transaction that has made it a partition; 0 for any other table.
+  columns @6 :List(ColumnName);
+  # The present and former names of the columns that fields read.
+}
+
+struct ColumnName {
+  # One name that a column has had.
+  name @0 :Text;
+  # The name.
+  number @1 :UInt32;
+  # The attnum of the column.
 }
 
 struct CapturedTable {

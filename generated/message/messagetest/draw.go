@@ -718,6 +718,7 @@ func DrawSourceProgress(t *rapid.T, _ int) *message.SourceProgress {
 		Started:  rapid.Bool().Draw(t, "Started"),
 		Stalled:  rapid.Int64().Draw(t, "Stalled"),
 		Latest:   rapid.Int64().Draw(t, "Latest"),
+		Snapshot: rapid.Uint64().Draw(t, "Snapshot"),
 	}
 }
 

@@ -532,6 +532,9 @@ struct SourceProgress {
   # The domain time that this run has been stalled for.
   latest @4 :Int64;
   # The latest time that it has read. In a question, the time from which it shall go on.
+  snapshot @5 :UInt64;
+  # The number of its first snapshot that is not complete: 1 at the beginning, and N + 1 for rewind
+  # N. 0 for a source without snapshots.
 }
 
 struct Progresses {

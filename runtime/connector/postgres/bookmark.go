@@ -3,6 +3,8 @@ package postgres
 import (
 	"context"
 	"fmt"
+	"math"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -18,12 +20,35 @@ import (
 type mark struct {
 	position, changes uint64
 	next              int64
+	commit            uint64
+	commitTime        int64
+}
+
+func markOf(at *checkpoint.Capture) mark {
+	return mark{at.Position, at.Changes, at.Next, at.Commit, at.CommitTime}
+}
+
+// pass raises an offset beyond the skips up to a position, and returns the other skips.
+func pass(skips []checkpoint.OffsetSkip, position uint64, next *int64) []checkpoint.OffsetSkip {
+	for ; len(skips) > 0 && skips[0].Position <= position; skips = skips[1:] {
+		*next = max(*next, skips[0].Next)
+	}
+	return skips
+}
+
+// highest returns an offset above those that are settled or skipped.
+func highest(at *checkpoint.Capture) int64 {
+	next := at.Next
+	pass(at.Skips, math.MaxUint64, &next)
+	return next
 }
 
 // bookmark saves how far the changes are settled. It outlives the sessions: after a save with an unknown outcome, the store may
 // answer with less than it has after the next crash.
 type bookmark struct {
 	store connector.OffsetStore
+	// raised tells whether every node can read the fields that release 4 lacks.
+	raised func() bool
 	// moved tells that records were settled, and confirmed is the position that was saved last.
 	moved     chan struct{}
 	confirmed atomic.Uint64
@@ -42,12 +67,12 @@ type bookmark struct {
 	lapped func()
 }
 
-func loadBookmark(ctx context.Context, store connector.OffsetStore) (*bookmark, error) {
+func loadBookmark(ctx context.Context, store connector.OffsetStore, raised func() bool) (*bookmark, error) {
 	saved, err := store.Load(ctx)
 	if err != nil {
 		return nil, err
 	}
-	b := &bookmark{store: store, moved: make(chan struct{}, 1)}
+	b := &bookmark{store: store, raised: raised, moved: make(chan struct{}, 1)}
 	if saved != nil && saved.Capture != nil {
 		b.offsets, b.version = *saved.Clone(), 1
 		b.open()
@@ -69,11 +94,12 @@ func (b *bookmark) recount(slot string, rewind uint64, at checkpoint.Capture) {
 	at.First = time.Now().UnixNano()
 	if before := b.offsets.Capture; before != nil {
 		const delivered = 1 << 32 // more than can have been delivered without being saved
-		if at.First < before.Next {
-			at.First = before.Next + delivered
+		if at.First < highest(before) {
+			at.First = highest(before) + delivered
 		}
 	}
-	at.Next = at.First
+	at.Next, at.Skips = at.First, nil
+	at.Commit, at.CommitTime = at.Position, 0
 	b.offsets = checkpoint.Offsets{Topic: slot, Rewind: rewind, Capture: &at}
 	b.version++
 	b.open()
@@ -97,12 +123,21 @@ func (b *bookmark) change(alter func(*checkpoint.Capture)) {
 	b.version++
 }
 
+// skip keeps the offsets below next from the changes at a position and behind it. It replaces the skips from there on, so
+// next must not lie below theirs.
+func (b *bookmark) skip(position uint64, next int64) {
+	b.change(func(at *checkpoint.Capture) {
+		earlier := slices.DeleteFunc(slices.Clone(at.Skips), func(other checkpoint.OffsetSkip) bool { return other.Position >= position })
+		at.Skips = pass(append(earlier, checkpoint.OffsetSkip{Position: position, Next: next}), at.Position, &at.Next)
+	})
+}
+
 // settle notes that everything before a mark is done.
 func (b *bookmark) settle(to mark) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	at := b.offsets.Capture
-	if to == (mark{at.Position, at.Changes, b.committed}) {
+	if to == markOf(at) && to.next == b.committed {
 		return
 	}
 	if to.next != b.committed {
@@ -111,7 +146,9 @@ func (b *bookmark) settle(to mark) {
 		default:
 		}
 	}
-	at.Position, at.Changes, at.Next, b.committed = to.position, to.changes, to.next, to.next
+	at.Position, at.Changes, at.Next, b.committed = to.position, to.changes, max(at.Next, to.next), to.next
+	at.Commit, at.CommitTime = to.commit, to.commitTime
+	at.Skips = pass(at.Skips, at.Position, &at.Next)
 	b.version++
 	b.endLap()
 }
@@ -146,6 +183,12 @@ func (b *bookmark) save(ctx context.Context, timeout time.Duration) error {
 	limit, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	offsets.Capture = &at
+	if !b.raised() {
+		offsets.Capture = &checkpoint.Capture{
+			System: at.System, Timeline: at.Timeline, Publication: at.Publication, Position: at.Position, Changes: at.Changes,
+			First: at.First, Next: at.Next, Asked: at.Asked, Tables: at.Tables,
+		}
+	}
 	if err := b.store.Save(limit, &offsets); err != nil {
 		return err
 	}

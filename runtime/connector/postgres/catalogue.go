@@ -99,18 +99,21 @@ type definition struct {
 	key []definedColumn
 	// full tells that its old rows are whole. narrow tells that they only claim to be, because a partition has another identity.
 	full, narrow bool
+	// names is empty, or has the present and former names of the columns that fields read.
+	names columnNames
 }
 
 type definedColumn struct {
 	pgconn.FieldDescription
 	cast      string
 	generated bool
+	number    uint32
 	place     int // in the key, from 1; 0 for none
 }
 
 const definitionQuery = `SELECT n.nspname, c.relname, c.relkind, c.relreplident, a.attname, a.atttypid, format_type(a.atttypid, -1), a.attgenerated, k.place, k.schema,
 	c.relkind = 'p' AND c.relreplident = 'f' AND EXISTS (SELECT FROM pg_class l WHERE l.relispartition AND l.relkind = 'r' AND l.relreplident <> 'f'
-		AND c.oid IN (SELECT pg_partition_ancestors(l.oid)))
+		AND c.oid IN (SELECT pg_partition_ancestors(l.oid))), a.attnum
 FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
 LEFT JOIN pg_index i ON i.indrelid = c.oid AND CASE c.relreplident WHEN 'i' THEN i.indisreplident ELSE i.indisprimary END
 LEFT JOIN LATERAL (SELECT u.place, o.opcnamespace::regnamespace FROM unnest(i.indkey::int2[], i.indclass::oid[]) WITH ORDINALITY u (attnum, class, place)
@@ -129,7 +132,7 @@ func (c *catalogue) define(ctx context.Context, oid uint32) (*definition, error)
 		d.from = "ONLY " + d.from
 	}
 	for _, row := range rows {
-		column := definedColumn{cast: string(row[6]), generated: len(row[7]) > 0, place: int(number(row[8]))}
+		column := definedColumn{cast: string(row[6]), generated: len(row[7]) > 0, number: uint32(number(row[11])), place: int(number(row[8]))}
 		column.Name, column.DataTypeOID = string(row[4]), uint32(number(row[5]))
 		if d.columns = append(d.columns, column); column.place > 0 {
 			d.key, d.path = append(d.key, column), d.path+", "+string(row[9])
@@ -147,12 +150,16 @@ func (c *catalogue) unchanged(ctx context.Context, oid uint32, was *definition) 
 	return now != nil && now.from == was.from && slices.Equal(now.columns, was.columns), err
 }
 
-// column returns nil for a name that the table does not have.
+// column returns the column that has a name, or else the column that has had it; nil for none.
 func (d *definition) column(name string) *definedColumn {
-	if at := slices.IndexFunc(d.columns, func(c definedColumn) bool { return c.Name == name }); at >= 0 {
-		return &d.columns[at]
+	at := slices.IndexFunc(d.columns, func(c definedColumn) bool { return c.Name == name })
+	if at < 0 {
+		at = slices.IndexFunc(d.columns, func(c definedColumn) bool { return d.names.has(name, c.number) })
 	}
-	return nil
+	if at < 0 {
+		return nil
+	}
+	return &d.columns[at]
 }
 
 // visibility returns which transactions a query sees from now on. The stream has only the low half of their ids.

@@ -3,10 +3,13 @@ package postgres
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
+	"math"
 	"slices"
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"nervix/generated/checkpoint"
 	"nervix/runtime/connector"
 )
 
@@ -40,7 +43,7 @@ type record struct {
 	partial      *partial
 	of           *relation
 	offset, time int64 // Unix microseconds
-	// after is settled with the record and all before it. It is zero in a chunk.
+	// after is settled with the record and all before it.
 	after     mark
 	operation operation
 }
@@ -86,11 +89,15 @@ type decoder struct {
 
 	// at lies behind the last change that was read. Changes up to it, which the server sends again, are skipped.
 	at mark
-	// within tells that a transaction has begun. It has an id and a time, and so many of its changes have come.
-	within  bool
-	xid     uint32
-	time    int64
-	changes uint64
+	// skips lie behind at.
+	skips []checkpoint.OffsetSkip
+	// verifying tells that the stream has begun before at, and has not reached that mark yet. awaited tells that the last
+	// transaction of the mark has still to come.
+	verifying, awaited bool
+	// within tells that a transaction has begun. It has an id, so many of its changes have come, and so many were read before.
+	within            bool
+	xid               uint32
+	changes, repeated uint64
 
 	relations map[uint32]*relation
 	last      *relation
@@ -154,6 +161,9 @@ func (d *decoder) decode(body []byte) (answer bool, err error) {
 	case 'k':
 		read, _ := r.u64(), r.u64()
 		if answer = r.u8() != 0; !d.within && !r.cut {
+			if d.awaited && read > d.at.commit {
+				return false, errOtherHistory
+			}
 			d.reach(read)
 		}
 	case 'w':
@@ -170,18 +180,38 @@ func (d *decoder) decode(body []byte) (answer bool, err error) {
 
 // reach notes that every transaction which commits before a position has come.
 func (d *decoder) reach(position uint64) {
+	d.verifying = d.awaited || d.verifying && position < d.at.position
 	if position > d.at.position {
 		d.at.position, d.at.changes = position, 0
+		d.skips = pass(d.skips, position, &d.at.next)
 	}
+}
+
+// errOtherHistory tells that the WAL before the mark is not the WAL that was read.
+var errOtherHistory = errors.New(goneBack)
+
+func (d *decoder) begin(commit uint64, time int64, xid uint32) error {
+	expected := commit == d.at.commit && time == d.at.commitTime
+	if d.awaited && !expected || !d.awaited && commit < d.at.position {
+		return errOtherHistory
+	}
+	d.awaited = false
+	d.reach(commit)
+	d.within, d.xid, d.changes, d.repeated = true, xid, 0, d.at.changes
+	d.at.commit, d.at.commitTime = commit, time
+	if commit < d.at.position {
+		d.repeated = math.MaxUint64
+	}
+	return nil
 }
 
 func (d *decoder) message(r *reading) error {
 	switch tag := r.u8(); tag {
 	case 'B':
 		commit, time, xid := r.u64(), r.u64(), r.u32()
-		if r.cut = r.cut || d.within || commit < d.at.position; !r.cut {
-			d.reach(commit)
-			d.within, d.xid, d.time, d.changes = true, xid, int64(time)+epoch, 0
+		r.cut = r.cut || d.within
+		if !r.cut {
+			return d.begin(commit, int64(time)+epoch, xid)
 		}
 	case 'C':
 		r.take(9)
@@ -196,7 +226,8 @@ func (d *decoder) message(r *reading) error {
 		if r.cut = r.cut || !d.within; r.cut {
 			return nil
 		}
-		if d.changes++; d.changes > d.at.changes {
+		d.changes++
+		if d.changes > d.repeated {
 			return d.change(tag, r)
 		}
 	case 'O', 'Y': // the origin of a transaction, and the name of a type
@@ -303,7 +334,7 @@ func (d *decoder) leave() (moved bool) {
 // add gives a row the next offset.
 func (d *decoder) add(does operation, row *tuple) {
 	t := d.last
-	made := record{of: t, offset: d.at.next, time: d.time, operation: does}
+	made := record{of: t, offset: d.at.next, time: d.at.commitTime, operation: does}
 	d.at.next++
 	made.after = d.at
 	if does != deleted && row.incomplete {

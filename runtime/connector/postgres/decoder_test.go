@@ -84,7 +84,7 @@ func TestAMessageThatIsCutChangesNothing(t *testing.T) {
 			require.Len(t, d.records, records)
 		}
 	}
-	require.Equal(t, mark{position: 256, next: 4}, decoderAfter(t, len(messages)).at)
+	require.Equal(t, mark{position: 256, next: 4, commit: 100, commitTime: epoch}, decoderAfter(t, len(messages)).at)
 }
 
 func FuzzStream(f *testing.F) {

@@ -17,9 +17,12 @@
 // The snapshot has no transaction of its own. Each key ends with the right row through these rules:
 //
 //  1. After a start, wait until the running transactions have ended and the stream has caught up.
-//  2. Read a chunk between two transactions of the stream, when all records are settled.
+//  2. Read a chunk between two transactions of the stream. A second reading of the stream skips the offsets of the chunk at that place.
 //  3. Query only when every transaction that the stream has delivered is visible. That holds for large values too.
 //  4. Save the offsets of a chunk as used before it is admitted, and its cursor when it is safe.
+//
+// The stream is silent about much that happens to its source. history.go notices a server that has lost WAL, publication.go
+// the tables and partitions that come or go, and columns.go a renamed column.
 //
 // testdata/mutants takes each rule out, and "make mutants" sees a test fail.
 //

@@ -18,6 +18,7 @@ import (
 
 	"nervix/generated/checkpoint"
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
@@ -48,6 +49,7 @@ const (
 	safe     fate = iota
 	fails         // before any state has it
 	stalls        // likewise, without an outcome
+	lingers       // in state, but without an outcome
 	crashes       // the process, when state has the group
 	vanishes      // with the process, before any state has it
 )
@@ -210,7 +212,7 @@ func (r *rig) Admit(ctx context.Context, payloads connector.Payloads) (connector
 	if r.dead.Load() {
 		return nil, errors.New("the process is gone")
 	}
-	if becomes == safe || becomes == crashes {
+	if becomes == safe || becomes == crashes || becomes == lingers {
 		for _, c := range group {
 			r.count(c)
 		}
@@ -246,7 +248,7 @@ func (o *outcome) Len() int      { return o.records }
 func (o *outcome) Abandon(error) {}
 
 func (o *outcome) Wait(ctx context.Context, _ time.Duration) (bool, error) {
-	if o.becomes == stalls {
+	if o.becomes == stalls || o.becomes == lingers {
 		<-ctx.Done()
 	}
 	return true, nil
@@ -346,6 +348,31 @@ func (r *rig) agree(table string) {
 	if len(r.reused) > 0 {
 		r.t.Fatalf("the judge: one offset was given to %s", r.reused[0])
 	}
+}
+
+// deferOutcomes lets the source see a distant commit downstream.
+func (r *rig) deferOutcomes() {
+	r.config.Limit = &ack.Limit{Free: func() int64 { return 1 << 30 }}
+	r.config.Limit.Expect(time.Minute)
+}
+
+// linger starts a source whose records reach state, but are never confirmed, and waits until state has so many in all.
+func (r *rig) linger(records int) {
+	r.t.Helper()
+	r.deferOutcomes()
+	r.decide = func([]change) fate { return lingers }
+	r.start()
+	r.await("the records", func() bool { return len(r.changes(false)) == records })
+}
+
+// use lets the next source read another server.
+func (r *rig) use(db *tabletest.Database) { r.db, r.addr, r.decide = db, db.URL(db.Address), nil }
+
+func (r *rig) gapTexts() (texts []string) {
+	for _, gap := range r.heard.Gaps() {
+		texts = append(texts, strings.ReplaceAll(gap.Text, r.name, "%"))
+	}
+	return texts
 }
 
 func has(group []change, does string) bool {

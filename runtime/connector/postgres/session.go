@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"nervix/generated/checkpoint"
 	"nervix/generated/failure"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
@@ -32,8 +33,11 @@ type session struct {
 	stream    *stream
 	backend   uint32    // the process behind the stream
 	slotSeen  time.Time // when that last had the slot
-	deletes   bool      // the publication has them
-	single    bool      // it has one table
+	version   uint64    // of the server
+	// deletes and truncates tell that the publication has them.
+	deletes, truncates bool
+	// delivered is checkpoint.Capture.Delivered of the earlier sessions; 0 until the session has found its place.
+	delivered uint64
 	snapshot  snapshot
 	toast     pace
 	// doubted keeps the failure of the last session standing for a while. worked tells that it has been taken back.
@@ -49,6 +53,8 @@ type session struct {
 	// loading tells that a snapshot may be pending, and held is the memory of the session.
 	loading atomic.Bool
 	held    atomic.Int64
+	// verified is the opposite of decoder.verifying, for other goroutines.
+	verified atomic.Bool
 }
 
 func (s *session) run(ctx context.Context) error {
@@ -56,16 +62,17 @@ func (s *session) run(ctx context.Context) error {
 	if err := s.start(ctx); err != nil {
 		return err
 	}
-	at := s.bookmark.current()
-	s.at = mark{at.Position, at.Changes, at.Next}
 	s.loading.Store(true)
-	tables, err := s.list(ctx)
-	if err != nil {
+	if err := s.list(ctx); err != nil {
 		return err
 	}
+	at := s.bookmark.current()
 	// No change is skipped for a codec that the tables do not fit now either.
-	for i := 0; at.Position < at.Asked && i < len(tables); i++ {
-		if _, err := s.publish(ctx, tables[i].OID); err != nil {
+	for i := 0; at.Position < at.Asked && i < len(at.Published); i++ {
+		if at.Published[i].Root != 0 {
+			continue
+		}
+		if _, err := s.publish(ctx, at.Published[i].OID); err != nil {
 			return err
 		}
 	}
@@ -83,43 +90,24 @@ func (s *session) run(ctx context.Context) error {
 	end(s.read(running))
 	_ = s.collect(true) // what has not succeeded comes again
 	watchers.Wait()
-	return s.skip(context.Cause(running))
+	return s.conclude(ctx, context.Cause(running))
 }
 
 // close saves what is settled, so that a successor repeats none of it.
 func (s *session) close(ctx context.Context) {
 	s.waitFor("")
+	if s.delivered != 0 {
+		s.bookmark.change(func(at *checkpoint.Capture) { at.Delivered = max(s.delivered, s.at.end()) })
+	}
 	if s.stream != nil {
 		if s.bookmark.save(context.WithoutCancel(ctx), lastSave) == nil {
-			_ = s.stream.confirm(s.bookmark.confirmed.Load(), false) // the next session does it too
+			_ = s.confirm(false) // the next session does it too
 		}
 		s.stream.close()
 	}
 	if s.catalogue != nil {
 		disconnect(ctx, s.catalogue.conn)
 	}
-}
-
-// skip passes over changes that cannot be read, if a snapshot or a REWIND has come after them. It returns what to report.
-func (s *session) skip(err error) error {
-	unpublished := code(err) == "42704" // pgoutput looks for the publication as it was at the time of a change
-	if !unpublished && !errors.Is(err, failure.CodeUnfitTable) {
-		return err
-	}
-	at, reason := s.bookmark.current(), "the slot has changes from a time without publication '"+s.plan.Publication+"'"
-	if !unpublished {
-		reason = err.Error()
-	}
-	switch {
-	case at.Position < at.Asked:
-		at.Position, at.Changes = at.Asked, 0
-		s.bookmark.recount(s.plan.Slot, s.config.Rewound.Number, at)
-		s.config.Notices.Gap(0, "the changes up to WAL position "+lsnText(at.Asked)+" are skipped: "+reason)
-		return errors.New("the stream begins again behind changes that cannot be read")
-	case unpublished:
-		return s.interrupted(reason)
-	}
-	return err
 }
 
 // read runs until something fails.
@@ -189,50 +177,16 @@ func (s *session) gather(ctx context.Context) (idle bool, _ error) {
 }
 
 func (s *session) take(body []byte) error {
-	within := s.within
+	within, verifying := s.within, s.verifying
 	answer, err := s.decode(body)
+	if verifying && !s.verifying {
+		s.verified.Store(true)
+	}
 	if !within && s.within && s.snapshot.pending {
 		s.snapshot.unseen = append(s.snapshot.unseen, s.xid)
 	}
 	if answer {
-		return s.stream.confirm(s.bookmark.confirmed.Load(), false)
-	}
-	return err
-}
-
-// prepareRelation finds the kinds and the key of a table of the stream, and compares it with the codec.
-func (s *session) prepareRelation(ctx context.Context, t *relation) (err error) {
-	if t.shape, err = s.catalogue.shape(ctx, t.columns); err != nil {
-		return err
-	}
-	var now *definition
-	if t.full {
-		if now, err = s.catalogue.define(ctx, t.oid); err != nil {
-			return err
-		}
-	}
-	for i, column := range t.columns {
-		if !t.full && !t.anonymous[i] || now != nil && slices.ContainsFunc(now.key, func(c definedColumn) bool { return c.Name == column.Name }) {
-			t.key = append(t.key, i)
-		} else if now != nil && now.narrow {
-			t.anonymous[i] = true
-		}
-	}
-	t.deletes = s.deletes
-	return s.fit(t)
-}
-
-// fit compares a table with the codec. If it is the only one, it warns of a field that no record has.
-func (s *session) fit(t *relation) error {
-	warning := ""
-	for _, field := range s.fields.list {
-		if s.single && !slices.ContainsFunc(t.shape, func(m member) bool { return m.name == field.Name }) {
-			warning = "table '" + t.name + "' has no published column '" + field.Name + "', so that field is always null"
-		}
-	}
-	err := s.fields.fit(t)
-	if err == nil {
-		s.config.Notices.Warn("columns", warning)
+		return s.confirm(false)
 	}
 	return err
 }
@@ -284,7 +238,7 @@ func (s *session) launch(ctx context.Context, count int) (err error) {
 	}
 	defer clear(s.payloads)
 	var attempt connector.Attempt
-	payloads := connector.Payloads{Records: s.payloads, Positions: s.positions, Arrived: time.Now().UnixNano()}
+	payloads := connector.Payloads{Records: s.payloads, Positions: s.positions, Arrived: time.Now().UnixNano(), Undecodable: s.undecodable}
 	if s.inFlight.Empty() {
 		attempt, err = connector.AdmitSuspended(ctx, s.admission, payloads)
 	} else {
@@ -315,9 +269,7 @@ func (s *session) collect(all bool) (cause error) {
 	if done == 0 {
 		return cause
 	}
-	if last := s.records[done-1]; last.operation != inSnapshot {
-		s.settle(last.after)
-	}
+	s.settle(s.records[done-1].after)
 	for i := range done {
 		s.bytes -= len(s.records[i].payload)
 	}
@@ -337,6 +289,7 @@ func (s *session) collect(all bool) (cause error) {
 func (s *session) settle(to mark) {
 	s.config.Progress.SettleTo(0, to.next-1)
 	s.bookmark.settle(to)
+	s.settleChunks(to.next)
 }
 
 // waitFor shows what holds the source up; empty for nothing.

@@ -11,7 +11,6 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"nervix/generated/checkpoint"
 	"nervix/runtime/clock"
 )
 
@@ -27,19 +26,17 @@ type slot struct {
 	confirmed, flushed uint64
 }
 
-// server is what a replication connection tells of its server.
-type server struct {
-	system   uint64
-	timeline uint32
-}
-
 // start makes the connections, and starts the stream where the bookmark stands.
 func (s *session) start(ctx context.Context) (err error) {
 	limit, cancel := context.WithTimeout(ctx, s.timeout)
 	defer cancel()
 	if s.bookmark == nil {
-		if s.bookmark, err = loadBookmark(limit, s.config.Offsets); err != nil {
+		if s.bookmark, err = loadBookmark(limit, s.config.Offsets, s.config.Raised); err != nil {
 			return err
+		}
+		// Totals need not wait for a database that is down.
+		if at := s.bookmark.current(); s.resumes() && !s.rewinds() && at.Publication == s.plan.Publication && !at.Loading {
+			s.loaded()
 		}
 	}
 	conn, err := pgconn.ConnectConfig(limit, s.queries)
@@ -64,7 +61,7 @@ func (s *session) start(ctx context.Context) (err error) {
 		return unmet(err)
 	}
 	s.backend = taken.PID
-	if s.stream, err = startStream(ctx, taken.Conn, s.plan.Slot, s.plan.Publication, s.bookmark.current().Position, s.timeout); err != nil {
+	if s.stream, err = startStream(ctx, taken.Conn, s.plan.Slot, s.plan.Publication, s.resume(found), s.timeout); err != nil {
 		return err
 	}
 	// Whoever becomes the owner from now on has to end this stream, and then reads all that it has delivered before any chunk.
@@ -103,6 +100,8 @@ func disconnect(ctx context.Context, conn *pgconn.PgConn) {
 func unmet(err error) error {
 	e, answered := errors.AsType[*pgconn.PgError](err)
 	switch {
+	case errors.Is(err, pgconn.ErrStandbyConnection):
+		return unprepared("the server is a standby", "let addr name the primary server")
 	case !answered:
 	case e.Code == "42501" && e.Routine == "InitPostgres":
 		return unprepared("the user lacks the REPLICATION privilege", "ALTER ROLE … REPLICATION, or on Amazon RDS GRANT rds_replication TO …")
@@ -128,22 +127,24 @@ func (s *session) checkServer(ctx context.Context) error {
 	case number(row[0]) < 150000:
 		return unprepared("the server is older than PostgreSQL 15", "upgrade it")
 	case string(row[1]) != "logical":
-		return unprepared("wal_level is "+string(row[1]), "ALTER SYSTEM SET wal_level = logical, and restart the server")
+		return unprepared("wal_level is "+string(row[1]), "ALTER SYSTEM SET wal_level = logical, and restart the server; "+
+			"on Amazon RDS set rds.logical_replication instead, and on Cloud SQL cloudsql.logical_decoding")
 	case uint32(number(row[2])) != s.catalogue.conn.PID():
 		return pooled()
 	}
+	s.version = number(row[0])
 	return s.readPublication(ctx)
 }
 
 func (s *session) readPublication(ctx context.Context) error {
-	rows, err := s.catalogue.query(ctx, "SELECT pubdelete FROM pg_publication WHERE pubname = $1", s.plan.Publication)
+	rows, err := s.catalogue.query(ctx, "SELECT pubdelete, pubtruncate FROM pg_publication WHERE pubname = $1", s.plan.Publication)
 	if err != nil {
 		return err
 	}
 	if len(rows) == 0 {
 		return unprepared("publication '"+s.plan.Publication+"' does not exist", "CREATE PUBLICATION "+quote(s.plan.Publication)+" FOR TABLE …")
 	}
-	s.deletes = string(rows[0][0]) == "t"
+	s.deletes, s.truncates = string(rows[0][0]) == "t", string(rows[0][1]) == "t"
 	return nil
 }
 
@@ -184,11 +185,13 @@ func (s *session) claim(ctx context.Context) (slot, error) {
 	}
 }
 
-// The reason for an invalid slot is a column since version 17.
+// The reason for an invalid slot, and all that concerns a failover, exist since version 17.
 const slotQuery = `SELECT s.slot_name, s.plugin = 'pgoutput' AND s.database = current_database() AND NOT s.temporary,
 	s.wal_status = 'lost' OR to_jsonb(s) ->> 'invalidation_reason' IS NOT NULL, s.active_pid,
 	(SELECT application_name = $2 FROM pg_stat_get_activity(s.active_pid) WHERE s.active_pid IS NOT NULL), s.confirmed_flush_lsn, s.restart_lsn,
-	pg_current_wal_flush_lsn(), current_setting('max_slot_wal_keep_size'), current_setting('synchronous_standby_names')
+	pg_current_wal_flush_lsn(), current_setting('max_slot_wal_keep_size'), current_setting('synchronous_standby_names'),
+	EXISTS (SELECT FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT temporary), to_jsonb(s) ->> 'failover',
+	current_setting('synchronized_standby_slots', true) = ''
 FROM (SELECT) one LEFT JOIN pg_replication_slots s ON s.slot_name = $1`
 
 // readSlot also tells what the slot costs the database.
@@ -218,6 +221,11 @@ func (s *session) readSlot(ctx context.Context) (slot, error) {
 	warn("much WAL", retained > muchWAL, "slot '"+s.plan.Slot+"' retains more than 1 GiB of WAL")
 	warn("WAL limit", string(row[8]) == "-1", "max_slot_wal_keep_size sets no limit, so slot '"+s.plan.Slot+"' can fill the disk of the database")
 	warn("standby", bytes.Contains(row[9], []byte("*")), "synchronous_standby_names has '*', so commits may wait for this ingestor; name the standbys")
+	standbys, failover := string(row[10]) == "t", string(row[11])
+	warn("failover", standbys && failover == "false", "slot '"+s.plan.Slot+"' does not survive a failover of the database; "+
+		"stop the domain, and run ALTER_REPLICATION_SLOT "+quote(s.plan.Slot)+" (FAILOVER) on a connection with replication=database")
+	warn("standby slots", standbys && failover == "true" && string(row[12]) == "t",
+		"synchronized_standby_slots is empty, so the ingestor can deliver changes that a failover of the database loses; name the slots of the standbys")
 	return found, nil
 }
 
@@ -235,79 +243,6 @@ func (s *session) inspect(ctx context.Context) error {
 		return errors.New("the stream has lost its slot")
 	}
 	return nil
-}
-
-// locate brings the bookmark and the slot together, or fails if changes would be skipped.
-func (s *session) locate(ctx context.Context, conn *pgconn.PgConn, found slot) error {
-	row, err := s.command(ctx, conn, "IDENTIFY_SYSTEM")
-	if err != nil {
-		return err
-	}
-	now, at := server{number(row[0]), uint32(number(row[1]))}, s.bookmark.current()
-	resumes, rewinds := s.bookmark.offsets.Topic == s.plan.Slot, s.config.Rewound.Number > s.bookmark.offsets.Rewind
-	gap := ""
-	if resumes || found.invalid {
-		if gap, err = s.missing(ctx, conn, now, found, resumes); err != nil {
-			return err
-		}
-	}
-	if gap != "" && !rewinds {
-		return s.interrupted(gap)
-	}
-	if resumes && !rewinds && at.Publication == s.plan.Publication {
-		s.bookmark.change(func(at *checkpoint.Capture) { at.Timeline = now.timeline })
-		return nil
-	}
-	if found.invalid {
-		if _, err := s.catalogue.query(ctx, "SELECT pg_drop_replication_slot($1)", s.plan.Slot); err != nil {
-			return err
-		}
-	}
-	if found.invalid || !found.exists {
-		if found.confirmed, err = s.create(ctx, conn); err != nil {
-			return err
-		}
-	}
-	next := checkpoint.Capture{System: now.system, Timeline: now.timeline, Publication: s.plan.Publication, Position: found.confirmed}
-	// A slot that can go on does, because a snapshot has no deletes.
-	if resumes && gap == "" {
-		if next.Position = at.Position; at.Publication == next.Publication {
-			next.Changes = at.Changes
-		}
-	}
-	if rewinds || !s.plan.WithoutSnapshot {
-		next.Asked = max(found.flushed, next.Position)
-	}
-	s.bookmark.recount(s.plan.Slot, s.config.Rewound.Number, next)
-	return nil
-}
-
-// missing returns why the slot cannot deliver all that follows the position of the bookmark; empty if it can.
-func (s *session) missing(ctx context.Context, conn *pgconn.PgConn, now server, found slot, resumes bool) (string, error) {
-	switch at := s.bookmark.current(); {
-	case resumes && at.System != now.system:
-		return "the server is a different one", nil
-	case !found.exists:
-		return "the slot is gone", nil
-	case found.invalid:
-		return "the server has invalidated the slot", nil
-	case found.confirmed > at.Position:
-		return "the slot is further on, so another reader has used it or the offsets come from a backup", nil
-	case at.Timeline > now.timeline || at.Position > found.flushed:
-		return "the server has gone back to an earlier state", nil
-	case at.Timeline < now.timeline:
-		row, err := s.command(ctx, conn, fmt.Sprint("TIMELINE_HISTORY ", now.timeline))
-		if err != nil {
-			return "", err
-		}
-		for line := range bytes.Lines(row[1]) {
-			if words := bytes.Fields(line); len(words) > 1 && number(words[0]) == uint64(at.Timeline) && lsn(words[1]) >= at.Position {
-				return "", nil
-			}
-		}
-		return "the server's timeline has forked before changes that were delivered", nil
-	}
-	return "", nil
 }
 
 // command runs one of the replication protocol that answers at once.
@@ -336,7 +271,11 @@ func (s *session) create(ctx context.Context, conn *pgconn.PgConn) (uint64, erro
 		s.fail(unprepared("slot '"+s.plan.Slot+"' cannot be made while older transactions run", "end those that pg_stat_activity and pg_prepared_xacts show"), 0)
 		s.MarkReady()
 	})
-	row, err := answerOf(conn.Exec(ctx, "CREATE_REPLICATION_SLOT "+quote(s.plan.Slot)+" LOGICAL pgoutput (SNAPSHOT 'nothing')"))
+	options := "SNAPSHOT 'nothing'"
+	if s.version >= 170000 {
+		options += ", FAILOVER"
+	}
+	row, err := answerOf(conn.Exec(ctx, "CREATE_REPLICATION_SLOT "+quote(s.plan.Slot)+" LOGICAL pgoutput ("+options+")"))
 	if !slow.Stop() {
 		<-told
 	}

@@ -44,6 +44,7 @@ func TestCaptureKeepsItsRules(t *testing.T) {
 		"the snapshot waits for running transactions":      (*rig).waitsForRunning,
 		"unsaved changes get their offsets before a chunk": (*rig).catchesUpFirst,
 		"a chunk waits for the records before it":          (*rig).settlesFirst,
+		"chunks go on while their commit is open":          (*rig).readsAhead,
 		"a chunk sees what the stream has delivered":       (*rig).seesDelivered,
 		"the offsets of a chunk are used up":               (*rig).usesOffsetsUp,
 		"a chunk that was not safe is read again":          (*rig).repeatsAChunk,
@@ -119,6 +120,32 @@ func (r *rig) settlesFirst() {
 	r.decide = nil
 	r.start()
 	r.agree("%")
+}
+
+// State has changes from between unconfirmed chunks when the source crashes.
+func (r *rig) readsAhead() {
+	r.fill(30)
+	r.deferOutcomes()
+	inserts := 0
+	r.chunkRows, r.decide = 1, func(group []change) fate {
+		if has(group, "snapshot") {
+			inserts++
+			r.sql(fmt.Sprint("INSERT INTO % VALUES (", 100+inserts, ")"))
+		}
+		return lingers
+	}
+	r.start()
+	r.await("the last chunk", func() bool {
+		return slices.ContainsFunc(r.changes(false), func(c change) bool { return strings.HasPrefix(c.payload, `{"id":30,`) })
+	})
+	require.True(r.t, r.config.Progress.InSnapshot())
+	r.crash()
+	r.chunkRows, r.decide = 7, nil
+	r.start()
+	r.agree("%")
+	require.False(r.t, r.config.Progress.InSnapshot())
+	require.Len(r.t, slices.DeleteFunc(r.changes(false), func(c change) bool { return c.does() != "insert" }), 30, "the judge: each insert counts once")
+	require.Contains(r.t, r.shows("repeated rows"), "without LATEST BY")
 }
 
 // commitUnseen returns when a transaction is in the WAL, and invisible until show is called.
@@ -232,6 +259,10 @@ func (r *rig) survives(seed uint64) {
 	for round := range rounds {
 		// The first half has too few chunks to complete the snapshot.
 		groups := 1 + fates.IntN(8)
+		r.config.Limit = nil
+		if round%2 == 1 {
+			r.deferOutcomes()
+		}
 		if r.chunkRows = 3; round >= rounds/2 {
 			r.chunkRows = 8192
 		}

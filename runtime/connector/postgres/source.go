@@ -34,6 +34,8 @@ type source struct {
 	// impaired tells that the ingestor has yet to hear that the source delivers, and gap is the last interruption that was told.
 	impaired bool
 	gap      string
+	// remark is the last remark about partitions.
+	remark string
 }
 
 // OpenSource checks the client and prepares a source. It does not connect.
@@ -60,6 +62,9 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	queries.RuntimeParams["row_security"], queries.RuntimeParams["lock_timeout"] = "off", "500ms"
 	queries.RuntimeParams["default_transaction_isolation"], queries.RuntimeParams["jit"] = "read committed", "off"
 	config.Progress.BacklogUnknown()
+	if !plan.WithoutSnapshot {
+		config.Progress.Snapshot(config.Rewound.Number, false)
+	}
 	return &source{
 		Status: connector.NewStatus(config.Ingestor), config: config, plan: plan, queries: queries, replication: replication,
 		timeout: cmp.Or(own.Timeout, table.DefaultTimeout), fields: fieldsOf(config.Codec), chunkRows: 8192, interval: time.Second,
@@ -107,16 +112,6 @@ func (s *source) recovered() {
 		s.impaired = false
 		s.Report(nil, 0)
 	}
-}
-
-// interrupted reports a gap that only a REWIND gets over.
-func (s *source) interrupted(reason string) error {
-	err := &failure.CaptureInterrupted{Slot: s.plan.Slot, Reason: reason, Ingestor: s.config.Ingestor}
-	if s.gap != reason {
-		s.gap = reason
-		s.config.Notices.Gap(0, err.Error())
-	}
-	return err
 }
 
 func unprepared(reason, remedy string) error {

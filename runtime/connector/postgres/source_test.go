@@ -31,7 +31,6 @@ func TestCaptureReadsRows(t *testing.T) {
 		"partitions, column lists and row filters":    (*rig).publications,
 		"a partition that is created has no snapshot": (*rig).newPartitions,
 		"partitions without whole old rows":           (*rig).narrowPartitions,
-		"a field that has lost its column is told":    (*rig).renamed,
 		"a snapshot reads each row once":              (*rig).linear,
 		"a table without a key":                       (*rig).keyless,
 		"a table that does not fit stops the source":  (*rig).unfit,
@@ -192,14 +191,6 @@ func (r *rig) narrowPartitions() {
 	r.stream()
 	r.sql("UPDATE %p SET id = 2")
 	r.expect(`delete {"id":1}`, `insert {"id":2,"big":"`+r.sql("SELECT big FROM %p")[0]+`"}`)
-}
-
-func (r *rig) renamed() {
-	r.decodes(revision.WireField{Name: "v", Type: revision.WireTypeInteger, Optional: true})
-	r.stream()
-	r.sql("ALTER TABLE % RENAME v TO w; INSERT INTO % VALUES (1)")
-	r.catchUp()
-	require.Contains(r.t, r.shows("columns"), "has no published column 'v', so that field is always null")
 }
 
 // linear has a table without statistics.
@@ -496,7 +487,7 @@ func (r *rig) latePublication() {
 func (r *rig) promoted() {
 	promote := func(standby *tabletest.Database) {
 		standby.Must(r.t, "SELECT pg_promote()")
-		r.db, r.addr = standby, standby.URL(standby.Address)
+		r.use(standby)
 	}
 	r.stream()
 	r.release()

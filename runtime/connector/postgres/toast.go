@@ -80,6 +80,7 @@ func (s *session) fetch(ctx context.Context, wanted []*record) error {
 		}
 		return nil
 	}
+	now.names = s.published(t.oid).Columns
 	lacking, err := s.lacking(ctx, now, wanted)
 	if err != nil {
 		return err
@@ -148,9 +149,9 @@ func fetching(now *definition, columns []int, wanted []*record) (text string, pa
 	t := wanted[0].of
 	var arrays, names, equal []string
 	for n, i := range t.key {
-		name := t.shape[i].name
+		column := now.column(t.shape[i].name)
 		arrays, names = append(arrays, fmt.Sprintf("$%d::text[]", n+1)), append(names, fmt.Sprintf("k%d", n))
-		equal = append(equal, fmt.Sprintf("t.%s = k.k%d::%s", quote(name), n, now.column(name).cast))
+		equal = append(equal, fmt.Sprintf("t.%s = k.k%d::%s", quote(column.Name), n, column.cast))
 		keys := []byte{'{'}
 		for _, r := range wanted {
 			keys = append(append(append(keys, '"'), quoteElement.Replace(string(r.partial.values[i]))...), '"', ',')
@@ -158,9 +159,9 @@ func fetching(now *definition, columns []int, wanted []*record) (text string, pa
 		keys[len(keys)-1] = '}'
 		parameters = append(parameters, keys)
 	}
-	text = "SELECT k.place, t." + quote(t.shape[t.key[0]].name)
+	text = "SELECT k.place, t." + quote(now.column(t.shape[t.key[0]].name).Name)
 	for _, i := range columns {
-		text += ", t." + quote(t.shape[i].name)
+		text += ", t." + quote(now.column(t.shape[i].name).Name)
 	}
 	return text + " FROM unnest(" + strings.Join(arrays, ", ") + ") WITH ORDINALITY k (" + strings.Join(names, ", ") + ", place) LEFT JOIN " +
 		now.from + " t ON " + strings.Join(equal, " AND ") + " ORDER BY k.place", parameters

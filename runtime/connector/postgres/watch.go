@@ -8,14 +8,16 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// savePause lets the groups of a busy source share a save.
-const savePause = 20 * time.Millisecond
+// savePause lets the groups of a busy source share a save. Each table makes the save larger.
+func (s *session) savePause() time.Duration {
+	return min(20*time.Millisecond+time.Duration(len(s.bookmark.current().Published))*time.Millisecond/2, s.interval)
+}
 
 // keepSaving saves and confirms what is settled. A position that has moved without a record is in no hurry.
 func (s *session) keepSaving(ctx context.Context) error {
 	tick := time.NewTicker(s.interval)
 	defer tick.Stop()
-	for confirmed := uint64(0); clock.Sleep(ctx, savePause); {
+	for confirmed := uint64(0); clock.Sleep(ctx, s.savePause()); {
 		select {
 		case <-ctx.Done():
 			return context.Cause(ctx)
@@ -27,7 +29,7 @@ func (s *session) keepSaving(ctx context.Context) error {
 		}
 		if saved := s.bookmark.confirmed.Load(); saved != confirmed {
 			confirmed = saved
-			if err := s.stream.confirm(saved, false); err != nil {
+			if err := s.confirm(false); err != nil {
 				return err
 			}
 		}
@@ -38,7 +40,7 @@ func (s *session) keepSaving(ctx context.Context) error {
 // keepAlive speaks to the server whatever else waits, because it ends a stream that is silent.
 func (s *session) keepAlive(ctx context.Context) error {
 	for clock.Sleep(ctx, s.interval) {
-		if err := s.stream.confirm(s.bookmark.confirmed.Load(), true); err != nil {
+		if err := s.confirm(true); err != nil {
 			return err
 		}
 	}
@@ -84,5 +86,5 @@ func (s *session) checkBacklog(ctx context.Context) error {
 	}
 	report([]int32{0})
 	s.bookmark.beginLap(end, func() func() { return progress.Lap(0) })
-	return s.stream.confirm(s.bookmark.confirmed.Load(), true)
+	return s.confirm(true)
 }

@@ -75,6 +75,11 @@ func (n *ingestor) decodeRecords(group *decoded, a *arrivals, end int) {
 	}
 	for i := a.next; i < end; i++ {
 		rows, err := n.append(group.decoder, a.Records[i])
+		if err != nil && a.Undecodable != nil {
+			if substitute := a.Undecodable(i); substitute != nil {
+				rows, err = n.append(group.decoder, substitute)
+			}
+		}
 		if err != nil {
 			group.note(i, err)
 			continue

@@ -60,6 +60,11 @@ func (u *Upstream) Started() bool {
 	return !slices.ContainsFunc(u.Sources, func(s watermark.Progress) bool { return !s.Started() })
 }
 
+// InSnapshot reports whether any source has yet to complete its snapshot.
+func (u *Upstream) InSnapshot() bool {
+	return slices.ContainsFunc(u.Sources, watermark.Progress.InSnapshot)
+}
+
 // SourceNumber returns the hash under which the time of an ingestor is stored.
 func SourceNumber(name string) int64 { return int64(xxh3.HashString(name)) }
 

@@ -19,7 +19,7 @@ func TestLookups(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts server processes")
 	}
-	actions, cache, routes := dialect{system: "POSTGRES"}.actions(postgrestest.Start(t)), redistest.New(t), http.NewServeMux()
+	actions, cache, routes := dialect{system: "POSTGRES"}.actions(postgrestest.StartLogical(t)), redistest.New(t), http.NewServeMux()
 	cache.Do("HSET", "stock:lamp", "amount", 3, "shelf", "07")
 	routes.HandleFunc("GET /score/a%20b", func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, `{"score":0.5}`) })
 	routes.HandleFunc("POST /echo", func(w http.ResponseWriter, r *http.Request) { _, _ = io.Copy(w, r.Body) })

@@ -63,12 +63,19 @@ func Shutdown(d *tabletest.Database) {
 
 // Standby restarts a server, and runs a copy of it with its slots. The copy gets no further WAL, and waits for pg_promote.
 func Standby(t servertest.T, of *tabletest.Database) *tabletest.Database {
+	return Copy(t, of, "standby.signal")
+}
+
+// Copy restarts a server, and runs a copy of its disk that has some further empty files.
+func Copy(t servertest.T, of *tabletest.Database, files ...string) *tabletest.Database {
 	original := of.Must(t, "SHOW data_directory")[0]
 	Shutdown(of)
 	defer of.Start()
 	return run(t, func(data string) {
 		tabletest.Install(t, "cp", "-R", "-p", original, data)
-		tabletest.Install(t, "touch", filepath.Join(data, "standby.signal"))
+		for _, file := range files {
+			tabletest.Install(t, "touch", filepath.Join(data, file))
+		}
 	})
 }
 
