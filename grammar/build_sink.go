@@ -346,7 +346,7 @@ func (b *builder) conflictAction(path string, action nspl.IConflictActionContext
 	return result
 }
 
-// conflict builds ON CONFLICT. An update needs target columns and another column to write.
+// conflict builds ON CONFLICT. An update needs target columns, and another column to write unless it has OR DELETE.
 func (b *builder) conflict(path string, target nspl.IConflictTargetContext, action nspl.IConflictActionContext, values []model.ColumnValue) *model.Conflict {
 	if action == nil {
 		return nil
@@ -367,7 +367,7 @@ func (b *builder) conflict(path string, target nspl.IConflictTargetContext, acti
 	switch {
 	case result.Update && target == nil:
 		refuse("needs the columns that conflict")
-	case result.Update && values != nil && !anyOther(values, targets):
+	case result.Update && action.ConflictDelete() == nil && values != nil && !anyOther(values, targets):
 		refuse("needs a column in VALUES that is no conflict target")
 	}
 	return result

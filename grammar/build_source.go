@@ -178,6 +178,9 @@ func (b sources) VisitFilesSource(source nspl.IFilesSourceContext) model.Source 
 	if order := source.TimeOrder(); order != nil {
 		result.InTimeOrder = b.build.flag(join(b.path, "in_time_order"), order.ORDER())
 	}
+	if skip := source.SkipChanged(); skip != nil {
+		result.SkipsChanged = b.build.flag(join(b.path, "skips_changed"), skip.CHANGE())
+	}
 	return result
 }
 

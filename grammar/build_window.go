@@ -54,6 +54,10 @@ func (b *builder) extent(m *model.WindowProcessor, tree nspl.IWindowExtentContex
 			m.Emit.TTL = new(b.duration("emit.ttl", ttl.Duration()))
 		}
 	}
+	if clause := tree.TimestampAtEnd(); clause != nil {
+		b.mark("timestamp_at_end", clause)
+		m.TimestampAtEnd = true
+	}
 }
 
 func (b *builder) calendar(m *model.WindowProcessor, tree nspl.IWindowCalendarContext) {

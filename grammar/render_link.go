@@ -89,7 +89,7 @@ func (r renderer) VisitFileSource(s *model.FileSource) string {
 	if s.Every != nil {
 		text += " EVERY " + s.Every.Text
 	}
-	return text + when(s.InTimeOrder, " IN TIME ORDER") + " MODE " + model.VisitSourceMode(s.Mode, r)
+	return text + when(s.InTimeOrder, " IN TIME ORDER") + when(s.SkipsChanged, " ON CHANGE SKIP") + " MODE " + model.VisitSourceMode(s.Mode, r)
 }
 
 // VisitRedisStreamSink renders TO REDIS STREAM.

@@ -61,7 +61,7 @@ func (r renderer) VisitReorderer(m *model.Reorderer) string {
 func (r renderer) VisitWindowProcessor(m *model.WindowProcessor) string {
 	return r.create(m.Detached, "WINDOW PROCESSOR", m.Name) + r.from(m.Inputs, m.Collect, m.Filter) +
 		windowExtent(m) + latestBy(m.Latest) + prefixed(" GROUP BY ", strings.Join(m.Groups, ", ")) + emitEach(m.Emit) +
-		" " + renderBranching(m.Branching) + r.states(m.States) + each(m.Routes, "", r.windowRoute)
+		when(m.TimestampAtEnd, " TIMESTAMP AT END") + " " + renderBranching(m.Branching) + r.states(m.States) + each(m.Routes, "", r.windowRoute)
 }
 
 func windowExtent(m *model.WindowProcessor) string {

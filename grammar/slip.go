@@ -113,7 +113,7 @@ var vagueSlips = sync.OnceValue(func() []slip {
 	return []slip{
 		habitual(`\bset .*as @ \w+ `, nspl.NsplLexerUINT8, assigning),
 		habitual(`\bset (?:[^()]* , |.*\) , )?\w+ @ (?:[-(+*/,]|as|from|$)`, nspl.NsplLexerEQUAL, assigning),
-		habitual(inWindow+clause, 0, "the order FROM r WHERE …, WIDTH … ALIGNED LATENESS …, LATEST BY … DELETE WHEN …, GROUP BY …, EMIT EACH …, INTO r SET … WHERE … ORDER BY … LIMIT …"),
+		habitual(inWindow+clause, 0, "the order FROM r WHERE …, WIDTH … ALIGNED LATENESS …, LATEST BY … DELETE WHEN …, GROUP BY …, EMIT EACH …, TIMESTAMP AT END, INTO r SET … WHERE … ORDER BY … LIMIT …"),
 		habitual(`@ group by `, 0, "CREATE WINDOW PROCESSOR, which alone groups rows: "+windowForms),
 		habitual(`@ (?:order by|limit) `, 0, "ORDER BY behind the SET of a window processor, or CREATE JUNCTION name FROM r ORDER BY x LIMIT 3 INTO result for a whole file"),
 		habitual(inJoin+clause, 0, "the order FROM a WHERE …, WITH b WHERE …, ON …, MATCH … LATENESS … DELETE WHEN … TTL …, ON MISSING …, INTO r INHERIT … SET … WHERE …"),

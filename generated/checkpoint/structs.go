@@ -39,7 +39,8 @@ type Files struct {
 	Open []OpenFile
 	// Digests: Entries of 24 bytes: the digest of a finished file, then since when it is absent, in
 	// Unix seconds and little-endian. 0 is a file that is present, and -1 one that is forgotten. The
-	// last entry of a digest counts.
+	// last entry of a digest counts. With ON CHANGE SKIP, each is followed by an entry with a number
+	// below -1, which is the hash of the name.
 	Digests []byte
 	// Follows: Digests go on behind those of the record that was saved before.
 	Follows bool

@@ -19,12 +19,13 @@ const (
 	None Reading = iota
 	// Input: the original row.
 	Input
-	// Working: the value that the route has set. Until then, the input's value, provided that both
-	// schemas declare the field alike.
+	// Working: the value that the route has set. Until then, the input's value; the scope message
+	// needs both schemas to declare the field alike.
 	Working
 	// Built: the row under construction; a field is readable once it has a value.
 	Built
-	// Finished: the finished row of the route.
+	// Finished: the finished row of the route. A bare name that the row lacks reads the input, where
+	// the clause has that scope.
 	Finished
 	// Generated: the value that the route has set. Until then, the value that the node generated.
 	Generated
@@ -97,7 +98,8 @@ var (
 			model.ScopeOutput:   Finished,
 		},
 	}
-	// IngestorBranch: key construction of an ingestor's route.
+	// IngestorBranch: key construction of an ingestor's route. A bare name that the key has not set
+	// reads output, or else input.
 	IngestorBranch = &Clause{
 		Context: function.ContextIngestorBranch,
 		Text:    "BRANCHED BY … SET",
@@ -177,8 +179,8 @@ var (
 			model.ScopeRelayState: State,
 		},
 	}
-	// ReingestorBranch: key construction of a reingestor's route; relay_state is that of the incoming
-	// branch.
+	// ReingestorBranch: key construction of a reingestor's route, with bare names as in an ingestor;
+	// relay_state is that of the incoming branch.
 	ReingestorBranch = &Clause{
 		Context: function.ContextReingestorBranch,
 		Text:    "BRANCHED BY … SET",

@@ -613,6 +613,8 @@ type Postgres struct {
 	Addr string
 	// Bytea: Whether an emitter writes the bytes of a text to a bytea column, or reads it as a literal, as change capture gives it.
 	Bytea string
+	// SessionReplicationRole: replica writes as PostgreSQL's own replication does, without foreign keys and ordinary triggers.
+	SessionReplicationRole string
 }
 
 // Fields implements Struct.
@@ -620,6 +622,7 @@ func (c *Postgres) Fields() []Field {
 	fields := []Field{
 		{Name: "addr", Into: &c.Addr, Required: true},
 		{Name: "bytea", Into: &c.Bytea, Default: "bytes", Choices: []string{"bytes", "literal"}},
+		{Name: "session_replication_role", Into: &c.SessionReplicationRole, Default: "origin", Only: Emitter, Choices: []string{"origin", "replica"}},
 	}
 	fields = append(fields, c.TableGroup.Fields()...)
 	fields = append(fields, c.TimeoutGroup.Fields()...)
@@ -632,12 +635,15 @@ type MySQL struct {
 	TimeoutGroup
 	// Addr: mysql://user:password@host:3306/database; ?ssl-mode=REQUIRED, ?require_ssl=true or TLS files make TLS obligatory.
 	Addr string
+	// ForeignKeyChecks: false writes without the checks and cascades of foreign keys, as a copy of several tables needs.
+	ForeignKeyChecks bool
 }
 
 // Fields implements Struct.
 func (c *MySQL) Fields() []Field {
 	fields := []Field{
 		{Name: "addr", Into: &c.Addr, Required: true},
+		{Name: "foreign_key_checks", Into: &c.ForeignKeyChecks, Default: "true"},
 	}
 	fields = append(fields, c.TableGroup.Fields()...)
 	fields = append(fields, c.TimeoutGroup.Fields()...)

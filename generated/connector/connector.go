@@ -1257,8 +1257,8 @@ var Names = map[model.ClientType][]string{
 	model.ClientTypeFolder:      {"path"},
 	model.ClientTypeIcebergRest: {"uri", "warehouse", "prefix", "token", "credential", "oauth2-server-uri", "scope", "audience", "resource", "host_identity", "rest.sigv4-enabled", "rest.signing-name", "rest.signing-region", "header.*", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeClickhouse:  {"addr", "user", "password", "database", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
-	model.ClientTypePostgres:    {"addr", "bytea", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
-	model.ClientTypeMysql:       {"addr", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypePostgres:    {"addr", "bytea", "session_replication_role", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeMysql:       {"addr", "foreign_key_checks", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeMongodb:     {"addr", "database", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeSyslog:      {"protocol", "addr", "max_message_size", "framing", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeWebsockets:  {"endpoint", "heartbeat", "heartbeat_interval_ms", "heartbeat_answer", "authorization", "headers", "oauth_token_url", "oauth_client_id", "oauth_client_secret", "oauth_scope", "oauth_parameters", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
@@ -1392,6 +1392,7 @@ var Only = map[Setting]model.Kind{
 	{model.ClientTypeMqtt, "emitter_client_id"}:              model.KindEmitter,
 	{model.ClientTypeMqtt, "read_retained"}:                  model.KindIngestor,
 	{model.ClientTypeMqtt, "max_packet_bytes"}:               model.KindEmitter,
+	{model.ClientTypePostgres, "session_replication_role"}:   model.KindEmitter,
 }
 
 // Need is another setting, with the values of it that give a setting its effect.

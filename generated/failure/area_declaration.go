@@ -934,6 +934,82 @@ func (f *ChangingResults) Locate(place Place) {
 	f.Place = place
 }
 
+// EarlyTimestamp reports: a warning: the results of a window without TIMESTAMP AT END reach a
+// join by time, or windows that do not contain that window whole.
+//
+// Code early_timestamp, class Validation.
+type EarlyTimestamp struct {
+	Window string
+	Effect string
+	Advice string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *EarlyTimestamp) Message() string {
+	return "window processor '" + f.Window + "' dates each result at the earliest row of its group, so " + f.Effect
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *EarlyTimestamp) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives early_timestamp.
+func (f *EarlyTimestamp) Code() Code {
+	return CodeEarlyTimestamp
+}
+
+// Class gives Validation.
+func (f *EarlyTimestamp) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *EarlyTimestamp) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *EarlyTimestamp) Fields() []Field {
+	return []Field{
+		{"Window", f.Window},
+		{"Effect", f.Effect},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *EarlyTimestamp) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *EarlyTimestamp) Is(target error) bool {
+	return target == CodeEarlyTimestamp || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *EarlyTimestamp) WithCause(cause error) *EarlyTimestamp {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *EarlyTimestamp) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *EarlyTimestamp) Locate(place Place) {
+	f.Place = place
+}
+
 // FixedMonth reports: a warning: an ALIGNED window counts in months or years of average length.
 //
 // Code fixed_month, class Validation.

@@ -192,6 +192,7 @@ const (
 	CodeEmptyKey               Code = "empty_key"
 	CodeOptionalKey            Code = "optional_key"
 	CodeChangingResults        Code = "changing_results"
+	CodeEarlyTimestamp         Code = "early_timestamp"
 	CodeFixedMonth             Code = "fixed_month"
 	CodeRacingState            Code = "racing_state"
 	CodeUndatedSide            Code = "undated_side"
@@ -2473,6 +2474,18 @@ func All() []Description {
 			Name:    "ChangingResults",
 			New: func() Failure {
 				return &ChangingResults{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeEarlyTimestamp,
+			Hint:    "{Advice}",
+			Meaning: "A warning: the results of a window without TIMESTAMP AT END reach a join by time, or windows that do not contain that window whole.",
+			Message: "window processor '{Window}' dates each result at the earliest row of its group, so {Effect}",
+			Name:    "EarlyTimestamp",
+			New: func() Failure {
+				return &EarlyTimestamp{}
 			},
 		},
 		{

@@ -373,7 +373,8 @@ const (
 	ContextIngestorSet
 	// ContextIngestorWhere: WHERE of an ingestor's route.
 	ContextIngestorWhere
-	// ContextIngestorBranch: key construction of an ingestor's route.
+	// ContextIngestorBranch: key construction of an ingestor's route. A bare name that the key has
+	// not set reads output, or else input.
 	ContextIngestorBranch
 	// ContextSourcePredicate: source predicate of a processor.
 	ContextSourcePredicate
@@ -387,8 +388,8 @@ const (
 	ContextRouteSet
 	// ContextRouteWhere: WHERE of a transforming route.
 	ContextRouteWhere
-	// ContextReingestorBranch: key construction of a reingestor's route; relay_state is that of the
-	// incoming branch.
+	// ContextReingestorBranch: key construction of a reingestor's route, with bare names as in an
+	// ingestor; relay_state is that of the incoming branch.
 	ContextReingestorBranch
 	// ContextGeneratorSet: SET of a generator's route.
 	ContextGeneratorSet

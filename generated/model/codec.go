@@ -258,6 +258,9 @@ func (v *WindowProcessor) WireSize() canonical.Size {
 	if v.Latest != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 15))
 	}
+	if v.TimestampAtEnd {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
 	return size
 }
 
@@ -369,6 +372,16 @@ func (v *HTTPSource) WireSize() canonical.Size {
 	}
 	if v.Cursor != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *FileSource) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 5)
+	if v.SkipsChanged {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
 	}
 	return size
 }

@@ -1079,6 +1079,13 @@ func (a *WindowProcessor) diff(b *WindowProcessor, path string, changes []Change
 			Path:   path + "latest",
 		})
 	}
+	if a.TimestampAtEnd != b.TimestampAtEnd {
+		changes = append(changes, Change{
+			Aspect: "window model",
+			Level:  LevelEntityPause,
+			Path:   path + "timestamp_at_end",
+		})
+	}
 	return changes
 }
 

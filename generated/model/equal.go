@@ -960,7 +960,8 @@ func (a *WindowProcessor) Equal(b *WindowProcessor) bool {
 		a.Session.Equal(b.Session) &&
 		a.Calendar.Equal(b.Calendar) &&
 		a.Emit.Equal(b.Emit) &&
-		a.Latest.Equal(b.Latest)
+		a.Latest.Equal(b.Latest) &&
+		a.TimestampAtEnd == b.TimestampAtEnd
 }
 
 // Equal compares all fields deeply.
@@ -1705,7 +1706,8 @@ func (a *FileSource) Equal(b *FileSource) bool {
 		(a.Match == nil) == (b.Match == nil) && (a.Match == nil || *a.Match == *b.Match) &&
 		a.Every.Equal(b.Every) &&
 		a.InTimeOrder == b.InTimeOrder &&
-		EqualSourceMode(a.Mode, b.Mode)
+		EqualSourceMode(a.Mode, b.Mode) &&
+		a.SkipsChanged == b.SkipsChanged
 }
 
 // Equal compares all fields deeply.

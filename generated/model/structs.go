@@ -1271,6 +1271,9 @@ type WindowProcessor struct {
 	Emit *WindowEmit
 	// Latest: Absent for a window in which every row counts.
 	Latest *WindowLatest
+	// TimestampAtEnd: TIMESTAMP AT END: a result is dated at the last instant of its window, instead
+	// of the earliest row of its group.
+	TimestampAtEnd bool
 }
 
 // ModelKind gives the kind of this Model.
@@ -2197,6 +2200,8 @@ type FileSource struct {
 	InTimeOrder bool
 	// Mode: ACK SEQUENTIAL or ACK PARALLEL.
 	Mode SourceMode
+	// SkipsChanged: ON CHANGE SKIP: a new version of a file that was read is not read.
+	SkipsChanged bool
 }
 
 // PrometheusSource: FROM PROMETHEUS, a query.

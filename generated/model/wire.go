@@ -2202,6 +2202,7 @@ func WindowProcessorToWire(e *canonical.Encoder, v *WindowProcessor) {
 		WindowLatestToWire(e, v.Latest)
 		e.Leave()
 	}
+	e.Bool(2, v.TimestampAtEnd)
 }
 
 // WindowProcessorFromWire reads the wire form of the record.
@@ -2274,6 +2275,7 @@ func WindowProcessorFromWire(d *canonical.Decoder, v *WindowProcessor) {
 		WindowLatestFromWire(d, v.Latest)
 		d.Leave()
 	}
+	v.TimestampAtEnd = d.Bool(2)
 }
 
 // TimeoutDropToWire fills the wire form of the record.
@@ -4272,6 +4274,7 @@ func FileSourceToWire(e *canonical.Encoder, v *FileSource) {
 		SourceModeToWire(e, v.Mode)
 		e.Leave()
 	}
+	e.Bool(18, v.SkipsChanged)
 }
 
 // FileSourceFromWire reads the wire form of the record.
@@ -4292,6 +4295,7 @@ func FileSourceFromWire(d *canonical.Decoder, v *FileSource) {
 		v.Mode = SourceModeFromWire(d)
 		d.Leave()
 	}
+	v.SkipsChanged = d.Bool(18)
 }
 
 // PrometheusSourceToWire fills the wire form of the record.
@@ -5818,7 +5822,7 @@ func SourceToWire(e *canonical.Encoder, value Source) {
 		e.Variant(17, canonical.SizeOf(1, 4))
 		PostgresSourceToWire(e, v)
 	case *FileSource:
-		e.Variant(18, canonical.SizeOf(1, 5))
+		e.Variant(18, v.WireSize())
 		FileSourceToWire(e, v)
 	default:
 		e.Missing()

@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "82daa4301e273d6421d4a6448277ce50777f0935716e2abcb76cf5b78a442b39"
+const Fingerprint = "902758a969471ffafb1075113be59ad33ef87b42e1946d1af32ff960dcbc3d13"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "41e273eb26d0eabe31779ea97c5b2d915d49ed11e19ce64adf4f1286c5d283af"

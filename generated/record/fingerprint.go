@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "fbd7a1f82cf9745a23eccf9b1dcfadcef3ee9367eead23d772bc95cb45a6399e"
+const Fingerprint = "aa21bf1b22c206efe1bdad6e7a4f7414be1fca34380e0b4205b35f2eed3ecec1"
 
 // Released is the Fingerprint of the last release.
 const Released = "fbd7a1f82cf9745a23eccf9b1dcfadcef3ee9367eead23d772bc95cb45a6399e"

@@ -341,6 +341,16 @@ func (v *KafkaSource) WireSize() canonical.Size {
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
+func (v *FileSource) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 2)
+	if v.SkipsChanged {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
 func (v *Ingestor) WireSize() canonical.Size {
 	size := canonical.SizeOf(2, 6)
 	if v.GeneralRoute != nil {
@@ -408,6 +418,9 @@ func (v *WindowProcessor) WireSize() canonical.Size {
 	}
 	if v.Latest != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 11))
+	}
+	if v.TimestampAtEnd {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
 	}
 	return size
 }

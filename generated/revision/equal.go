@@ -990,7 +990,8 @@ func (a *FileSource) Equal(b *FileSource) bool {
 		a.Location == b.Location &&
 		a.Match == b.Match &&
 		a.Every == b.Every &&
-		a.InTimeOrder == b.InTimeOrder
+		a.InTimeOrder == b.InTimeOrder &&
+		a.SkipsChanged == b.SkipsChanged
 }
 
 // Equal compares all fields deeply.
@@ -1312,7 +1313,8 @@ func (a *WindowProcessor) Equal(b *WindowProcessor) bool {
 		a.UntilEnd == b.UntilEnd &&
 		a.Emit.Equal(b.Emit) &&
 		a.Calendar.Equal(b.Calendar) &&
-		a.Latest.Equal(b.Latest)
+		a.Latest.Equal(b.Latest) &&
+		a.TimestampAtEnd == b.TimestampAtEnd
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "2363d593a5d34b3d4c99bab7b5a12d025954608531ff48068c862b6fe0697e29"
+const Fingerprint = "33a5c4ff96485e1bf6a0d295824766d8b40e60df2dbfbf18e8546553b425b989"

@@ -1019,6 +1019,8 @@ type FileSource struct {
 	Every int64
 	// InTimeOrder: The source has an ordinary watermark.
 	InTimeOrder bool
+	// SkipsChanged: A new version of a file that was read is not read.
+	SkipsChanged bool
 }
 
 // PrometheusSource: Instant queries of a Prometheus server.
@@ -1401,6 +1403,9 @@ type WindowProcessor struct {
 	Calendar *Calendar
 	// Latest: Present for LATEST BY. The TTL of Emit is then that of a row.
 	Latest *LatestBy
+	// TimestampAtEnd: A final result is dated at the last instant of its window, and an earlier
+	// version at the latest row of its group.
+	TimestampAtEnd bool
 }
 
 // LatestBy: A window that aggregates the newest row of each key, and saves those rows.

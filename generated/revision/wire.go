@@ -1896,6 +1896,7 @@ func FileSourceToWire(e *canonical.Encoder, v *FileSource) {
 	e.Text("match", 1, v.Match)
 	e.Int64(8, v.Every)
 	e.Bool(32, v.InTimeOrder)
+	e.Bool(33, v.SkipsChanged)
 }
 
 // FileSourceFromWire reads the wire form of the record.
@@ -1905,6 +1906,7 @@ func FileSourceFromWire(d *canonical.Decoder, v *FileSource) {
 	v.Match = d.Text("match", 1)
 	v.Every = d.Int64(8)
 	v.InTimeOrder = d.Bool(32)
+	v.SkipsChanged = d.Bool(33)
 }
 
 // PrometheusSourceToWire fills the wire form of the record.
@@ -2641,6 +2643,7 @@ func WindowProcessorToWire(e *canonical.Encoder, v *WindowProcessor) {
 		LatestByToWire(e, v.Latest)
 		e.Leave()
 	}
+	e.Bool(65, v.TimestampAtEnd)
 }
 
 // WindowProcessorFromWire reads the wire form of the record.
@@ -2693,6 +2696,7 @@ func WindowProcessorFromWire(d *canonical.Decoder, v *WindowProcessor) {
 		LatestByFromWire(d, v.Latest)
 		d.Leave()
 	}
+	v.TimestampAtEnd = d.Bool(65)
 }
 
 // LatestByToWire fills the wire form of the record.
@@ -3773,7 +3777,7 @@ func SourceToWire(e *canonical.Encoder, value Source) {
 		e.Variant(17, canonical.SizeOf(1, 2))
 		PostgresSourceToWire(e, v)
 	case *FileSource:
-		e.Variant(18, canonical.SizeOf(2, 2))
+		e.Variant(18, v.WireSize())
 		FileSourceToWire(e, v)
 	default:
 		e.Missing()

@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "ee8d2906abfdaa99a280f20555d45a4d895626cf4e59f8c70001d863bead1ab2"
+const Fingerprint = "0d4ae7d3c905cb6f186157c457921bbf71afd9e880865edcc99b7679b3b8724f"

@@ -92,7 +92,7 @@ func (r *reading) words(start int) []string {
 	return words
 }
 
-// updatable reports whether a sink has columns that conflict and another one to update. MySQL takes
+// updatable reports whether a sink has columns that conflict. MySQL takes
 // no columns: it finds out itself.
 func (r *reading) updatable() bool {
 	if r.within(nspl.NsplParserRULE_mysqlSink) {
@@ -101,19 +101,7 @@ func (r *reading) updatable() bool {
 	sink, _ := r.in(nspl.NsplParserRULE_postgresSink, nspl.NsplParserRULE_mongodbSink)
 	words := r.words(sink.Start)
 	conflict := slices.Index(words, "conflict")
-	if conflict < 0 || conflict+1 >= len(words) || words[conflict+1] != "(" {
-		return false
-	}
-	if !slices.Contains(words[:conflict], "{") {
-		return true
-	}
-	for i := range conflict {
-		column := i+1 < conflict && words[i+1] == "=" && (words[i-1] == "{" || words[i-1] == ",")
-		if column && !slices.Contains(words[conflict:], words[i]) {
-			return true
-		}
-	}
-	return false
+	return conflict >= 0 && conflict+1 < len(words) && words[conflict+1] == "("
 }
 
 // severalPrograms reports whether a WAIT step has more than one program, so that nothing single is

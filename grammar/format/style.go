@@ -134,6 +134,7 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_latestBy:           {clause: true, group: true, list: true},
 		nspl.NsplParserRULE_groupBy:            {clause: true, group: true, list: true},
 		nspl.NsplParserRULE_emitEach:           {clause: true},
+		nspl.NsplParserRULE_timestampAtEnd:     {clause: true},
 		nspl.NsplParserRULE_ranking:            {clause: true, group: true, list: true, words: []int{nspl.NsplParserLIMIT, nspl.NsplParserRANK}},
 		nspl.NsplParserRULE_createCorrelator:   {words: []int{nspl.NsplParserLEFT, nspl.NsplParserRIGHT, nspl.NsplParserCORRELATE, nspl.NsplParserMATCH, nspl.NsplParserON}},
 		nspl.NsplParserRULE_createJoin:         {words: []int{nspl.NsplParserFROM, nspl.NsplParserWITH, nspl.NsplParserON}},

@@ -4,9 +4,9 @@ group: contexts
 doc: Clauses, what their scopes read, and named sets of them.
 readings:
   - {name: Input, doc: The original row.}
-  - {name: Working, doc: "The value that the route has set. Until then, the input's value, provided that both schemas declare the field alike."}
+  - {name: Working, doc: "The value that the route has set. Until then, the input's value; the scope message needs both schemas to declare the field alike."}
   - {name: Built, doc: "The row under construction; a field is readable once it has a value."}
-  - {name: Finished, doc: The finished row of the route.}
+  - {name: Finished, doc: "The finished row of the route. A bare name that the row lacks reads the input, where the clause has that scope."}
   - {name: Generated, doc: "The value that the route has set. Until then, the value that the node generated."}
   - {name: Branch, doc: The key of the concrete branch.}
   - {name: State, doc: The materialized state of the declared relays.}
@@ -19,14 +19,14 @@ contexts:
   - {name: IngestorFilter, text: FILTER WHERE, doc: "FILTER WHERE of an ingestor.", scopes: {bare: Input, message: Input, input: Input, metadata: Metadata}}
   - {name: IngestorSet, text: SET, doc: "SET of an ingestor's route.", scopes: {bare: Working, message: Working, input: Input, output: Built, metadata: Metadata}}
   - {name: IngestorWhere, text: WHERE, doc: "WHERE of an ingestor's route.", scopes: {bare: Finished, message: Finished, input: Input, output: Finished, metadata: Metadata}}
-  - {name: IngestorBranch, text: BRANCHED BY … SET, doc: "Key construction of an ingestor's route.", scopes: {bare: Built, branch: Built, message: Finished, output: Finished, input: Input}}
+  - {name: IngestorBranch, text: BRANCHED BY … SET, doc: "Key construction of an ingestor's route. A bare name that the key has not set reads output, or else input.", scopes: {bare: Built, branch: Built, message: Finished, output: Finished, input: Input}}
   - {name: SourcePredicate, text: FROM … WHERE, doc: "Source predicate of a processor.", scopes: {bare: Input, input: Input, branch: Branch, relay_state: State}}
   - {name: Filter, text: FILTER WHERE, doc: "FILTER WHERE of a processor.", scopes: {bare: Input, input: Input, branch: Branch, relay_state: State}}
   - {name: DeduplicateKey, text: DEDUPLICATE ON, doc: "Key of a deduplicator.", scopes: {bare: Input, input: Input, relay_state: State}}
   - {name: OrderKey, text: BY, doc: "Ordering of a reorderer or a junction.", scopes: {bare: Input, input: Input, relay_state: State}}
   - {name: RouteSet, text: SET, doc: "SET of a transforming route.", scopes: {bare: Working, message: Working, input: Input, output: Built, branch: Branch, relay_state: State}}
   - {name: RouteWhere, text: WHERE, doc: "WHERE of a transforming route.", scopes: {bare: Finished, message: Finished, input: Input, output: Finished, branch: Branch, relay_state: State}}
-  - {name: ReingestorBranch, text: BRANCHED BY … SET, doc: "Key construction of a reingestor's route; relay_state is that of the incoming branch.", scopes: {bare: Built, branch: Built, message: Finished, output: Finished, input: Input, relay_state: State}}
+  - {name: ReingestorBranch, text: BRANCHED BY … SET, doc: "Key construction of a reingestor's route, with bare names as in an ingestor; relay_state is that of the incoming branch.", scopes: {bare: Built, branch: Built, message: Finished, output: Finished, input: Input, relay_state: State}}
   - {name: GeneratorSet, text: SET, doc: "SET of a generator's route.", scopes: {bare: Built, output: Built, branch: Branch, relay_state: State}}
   - {name: GeneratorWhere, text: WHERE, doc: "WHERE of a generator's route.", scopes: {bare: Finished, output: Finished, branch: Branch, relay_state: State}}
   - {name: AggregateArgument, text: an aggregate argument, doc: "An argument of a window aggregate.", scopes: {bare: Input, input: Input}}

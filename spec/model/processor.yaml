@@ -122,6 +122,7 @@ structs:
       - {name: Calendar, type: "?WindowCalendar", quiesce: ENTITY_PAUSE, aspect: window model, doc: Present for a calendar window; Alignment then holds its lateness.}
       - {name: Emit, type: "?WindowEmit", quiesce: ENTITY_PAUSE, aspect: window model, doc: Absent for a window that emits only when it closes.}
       - {name: Latest, type: "?WindowLatest", quiesce: ENTITY_PAUSE, aspect: window model, doc: Absent for a window in which every row counts.}
+      - {name: TimestampAtEnd, type: bool, quiesce: ENTITY_PAUSE, aspect: window model, doc: "TIMESTAMP AT END: a result is dated at the last instant of its window, instead of the earliest row of its group."}
   - name: TimeoutDrop
     doc: A row without partner is dropped.
     fields: []

@@ -98,6 +98,7 @@ structs:
       - {name: Every, type: "?Duration", doc: Time between listings; absent for one listing at each start.}
       - {name: InTimeOrder, type: bool, doc: The order of the names is that of the rows' times.}
       - {name: Mode, type: SourceMode, only: [AckSequential, AckParallel], doc: ACK SEQUENTIAL or ACK PARALLEL.}
+      - {name: SkipsChanged, type: bool, doc: "ON CHANGE SKIP: a new version of a file that was read is not read."}
   - name: PrometheusSource
     doc: FROM PROMETHEUS, a query.
     fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A PROMETHEUS client.}, {name: Query, type: string, doc: Verbatim query.}, {name: Every, type: Duration, doc: Time between queries.}]

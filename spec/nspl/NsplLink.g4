@@ -65,10 +65,11 @@ jetStreamSource
     ;
 redisStreamSource : REDIS STREAM clientRef KEY externalName GROUP externalName payloadField? instances? ( MODE logMode )? ;
 postgresSource : POSTGRES clientRef PUBLICATION externalName SLOT externalName ( WITHOUT SNAPSHOT )? ( MODE queueMode )? ;
-filesSource : FILES objectPlace fileMatch? listEvery? timeOrder? ( MODE queueMode )? ;
+filesSource : FILES objectPlace fileMatch? listEvery? timeOrder? skipChanged? ( MODE queueMode )? ;
 fileMatch : MATCH QUOTED ;
 listEvery : EVERY duration ;
 timeOrder : IN TIME ORDER ;
+skipChanged : ON CHANGE SKIP_WORD ;
 payloadField : FIELD externalName ;
 mqttSource
     : MQTT clientRef TOPIC externalName instances?

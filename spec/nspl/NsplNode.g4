@@ -49,10 +49,10 @@ createWindow
     : WINDOW PROCESSOR freshName FROM inputs filter? windowExtent branching? stateDependency*
       windowRoute+
     ;
-// The checks behind the grammar say which windows take LATEST BY, GROUP BY and EMIT EACH.
+// The checks behind the grammar say which windows take LATEST BY, GROUP BY, EMIT EACH and TIMESTAMP AT END.
 windowExtent
     : ( WIDTH ( ALL | windowCalendar | windowBounds windowStep? windowAlignment? ) | windowSession )
-      latestBy? groupBy? emitEach?
+      latestBy? groupBy? emitEach? timestampAtEnd?
     ;
 windowCalendar : ( DAY | WEEK | MONTH | YEAR ) ( IN QUOTED )? ( windowLateness | LATENESS ALL )? ;
 windowStep : STEP windowBounds ;
@@ -66,6 +66,7 @@ deleteWhen : DELETE WHEN expr ;
 groupBy : GROUP BY field ( ',' field )* ;
 emitEach : EMIT EACH duration groupTtl? ;
 groupTtl : TTL duration ;
+timestampAtEnd : TIMESTAMP AT END ;
 ranking : ORDER BY rankingKey ( ',' rankingKey )* ( LIMIT count )? ( RANK AS freshField )? ;
 rankingKey : expr ( ASC | DESC )? ;
 windowBounds

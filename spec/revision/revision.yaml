@@ -357,6 +357,7 @@ structs:
       - {name: Match, type: string, doc: Pattern of the names below it; empty for all.}
       - {name: Every, type: i64, doc: Nanoseconds from one listing to the next; 0 for one listing at each start.}
       - {name: InTimeOrder, type: bool, doc: The source has an ordinary watermark.}
+      - {name: SkipsChanged, type: bool, doc: A new version of a file that was read is not read.}
   - name: PrometheusSource
     doc: Instant queries of a Prometheus server.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Query, type: string, doc: PromQL.}, {name: Every, type: i64, doc: Nanoseconds of domain time from one query to the next.}]
@@ -531,6 +532,7 @@ structs:
       - {name: Emit, type: "?Emit", doc: "Present for EMIT EACH. Without an alignment, the window never closes."}
       - {name: Calendar, type: "?Calendar", doc: "Present for aligned windows that follow a calendar. Width and Step then have the longest usual length of its unit."}
       - {name: Latest, type: "?LatestBy", doc: "Present for LATEST BY. The TTL of Emit is then that of a row."}
+      - {name: TimestampAtEnd, type: bool, doc: "A final result is dated at the last instant of its window, and an earlier version at the latest row of its group."}
   - name: LatestBy
     doc: A window that aggregates the newest row of each key, and saves those rows.
     fields:

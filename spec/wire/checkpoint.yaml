@@ -27,7 +27,7 @@ structs:
       - {name: Log, type: u64, doc: The ID of the log of their records.}
       - {name: Next, type: i64, doc: No file that is not listed in Open begins below this offset.}
       - {name: Open, type: "[]OpenFile", doc: "Those that are begun, in the order of their offsets."}
-      - {name: Digests, type: bytes, doc: "Entries of 24 bytes: the digest of a finished file, then since when it is absent, in Unix seconds and little-endian. 0 is a file that is present, and -1 one that is forgotten. The last entry of a digest counts."}
+      - {name: Digests, type: bytes, doc: "Entries of 24 bytes: the digest of a finished file, then since when it is absent, in Unix seconds and little-endian. 0 is a file that is present, and -1 one that is forgotten. The last entry of a digest counts. With ON CHANGE SKIP, each is followed by an entry with a number below -1, which is the hash of the name."}
       - {name: Follows, type: bool, doc: Digests go on behind those of the record that was saved before.}
   - name: OpenFile
     doc: One version of a file of which records may have been delivered.

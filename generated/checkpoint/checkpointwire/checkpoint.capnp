@@ -41,7 +41,8 @@ struct Files {
   digests @3 :Data;
   # Entries of 24 bytes: the digest of a finished file, then since when it is absent, in Unix
   # seconds and little-endian. 0 is a file that is present, and -1 one that is forgotten. The last
-  # entry of a digest counts.
+  # entry of a digest counts. With ON CHANGE SKIP, each is followed by an entry with a number below
+  # -1, which is the hash of the name.
   follows @4 :Bool;
   # Digests go on behind those of the record that was saved before.
 }

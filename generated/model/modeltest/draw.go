@@ -1771,6 +1771,7 @@ func DrawWindowProcessor(t *rapid.T, depth int) *model.WindowProcessor {
 		Latest: canonicaltest.Maybe(t, "Latest", depth > 0, func() *model.WindowLatest {
 			return DrawWindowLatest(t, depth-1)
 		}),
+		TimestampAtEnd: rapid.Bool().Draw(t, "TimestampAtEnd"),
 	}
 }
 
@@ -3090,6 +3091,7 @@ func DrawFileSource(t *rapid.T, depth int) *model.FileSource {
 				return DrawAckParallel(t, depth-1)
 			}
 		}(),
+		SkipsChanged: rapid.Bool().Draw(t, "SkipsChanged"),
 	}
 }
 

@@ -1420,6 +1420,9 @@ struct WindowProcessor {
   # Absent for a window that emits only when it closes.
   latest @16 :WindowLatest;
   # Absent for a window in which every row counts.
+  timestampAtEnd @17 :Bool;
+  # TIMESTAMP AT END: a result is dated at the last instant of its window, instead of the earliest
+  # row of its group.
 }
 
 struct TimeoutDrop {
@@ -2239,6 +2242,8 @@ struct FileSource {
   # The order of the names is that of the rows' times.
   mode @7 :SourceMode;
   # ACK SEQUENTIAL or ACK PARALLEL.
+  skipsChanged @8 :Bool;
+  # ON CHANGE SKIP: a new version of a file that was read is not read.
 }
 
 struct PrometheusSource {

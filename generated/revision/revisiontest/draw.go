@@ -1703,11 +1703,12 @@ func FileSource() *rapid.Generator[*revision.FileSource] {
 // DrawFileSource draws a value that nests freely for depth levels.
 func DrawFileSource(t *rapid.T, _ int) *revision.FileSource {
 	return &revision.FileSource{
-		Client:      rapid.Uint32().Draw(t, "Client"),
-		Location:    canonicaltest.Text().Draw(t, "Location"),
-		Match:       canonicaltest.Text().Draw(t, "Match"),
-		Every:       rapid.Int64().Draw(t, "Every"),
-		InTimeOrder: rapid.Bool().Draw(t, "InTimeOrder"),
+		Client:       rapid.Uint32().Draw(t, "Client"),
+		Location:     canonicaltest.Text().Draw(t, "Location"),
+		Match:        canonicaltest.Text().Draw(t, "Match"),
+		Every:        rapid.Int64().Draw(t, "Every"),
+		InTimeOrder:  rapid.Bool().Draw(t, "InTimeOrder"),
+		SkipsChanged: rapid.Bool().Draw(t, "SkipsChanged"),
 	}
 }
 
@@ -2260,6 +2261,7 @@ func DrawWindowProcessor(t *rapid.T, depth int) *revision.WindowProcessor {
 		Latest: canonicaltest.Maybe(t, "Latest", depth > 0, func() *revision.LatestBy {
 			return DrawLatestBy(t, depth-1)
 		}),
+		TimestampAtEnd: rapid.Bool().Draw(t, "TimestampAtEnd"),
 	}
 }
 

@@ -1436,6 +1436,8 @@ struct FileSource {
   # Nanoseconds from one listing to the next; 0 for one listing at each start.
   inTimeOrder @4 :Bool;
   # The source has an ordinary watermark.
+  skipsChanged @5 :Bool;
+  # A new version of a file that was read is not read.
 }
 
 struct PrometheusSource {
@@ -1822,6 +1824,9 @@ struct WindowProcessor {
   # length of its unit.
   latest @12 :LatestBy;
   # Present for LATEST BY. The TTL of Emit is then that of a row.
+  timestampAtEnd @13 :Bool;
+  # A final result is dated at the last instant of its window, and an earlier version at the latest
+  # row of its group.
 }
 
 struct LatestBy {
