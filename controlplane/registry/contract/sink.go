@@ -135,7 +135,7 @@ func (r *resolver) columns(use *connector.SinkUse) {
 	}
 }
 
-// conflict checks the target columns of ON CONFLICT; DO UPDATE needs a column to update.
+// conflict checks the target columns of ON CONFLICT; DO UPDATE needs a column to update, or OR DELETE.
 func (r *resolver) conflict(clause string, m *model.Conflict, values []model.ColumnValue, targeted bool) {
 	if m == nil {
 		return
@@ -150,8 +150,12 @@ func (r *resolver) conflict(clause string, m *model.Conflict, values []model.Col
 		return
 	}
 	outside := slices.ContainsFunc(values, func(v model.ColumnValue) bool { return !slices.Contains(m.Columns, v.Column) })
-	if m.Update && !outside {
+	switch {
+	case !m.Update || outside:
+	case m.Delete == nil:
 		r.report.Add("sink.conflict", &failure.MissingColumn{Clause: "DO UPDATE", Requirement: "a column of VALUES outside of the target"})
+	case r.report.Upgrading:
+		r.report.Add("sink.conflict", &failure.ReleasePending{Feature: "OR DELETE for a table that has only its key"})
 	}
 }
 

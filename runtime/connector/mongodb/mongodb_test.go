@@ -114,6 +114,15 @@ func TestAgainstMongoDB(t *testing.T) {
 			`{"u":null,"f":null,"t":null,"l":null,"j":null}`,
 		}, s.Documents(t, name))
 	})
+	t.Run("a document may have only its key", func(t *testing.T) {
+		name := s.Collection(t)
+		conflict := &revision.Conflict{Columns: []string{"k", "v"}, Update: true, Deletes: true}
+		sink := sinkOf(t, name, conflict, pair[0], pair[1], column("OR DELETE", datatype.KindBool))
+		sink.Store(`["a","a","a","a"]`, `[1,2,2,1]`, `[false,false,false,true]`)
+		stored := s.Documents(t, name)
+		require.Len(t, stored, 1)
+		require.JSONEq(t, `{"k":"a","v":2}`, stored[0])
+	})
 	t.Run("commands have at most MAX BATCH documents", func(t *testing.T) {
 		name := s.Collection(t)
 		s.Run(t, `{"profile": 2}`)

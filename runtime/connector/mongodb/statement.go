@@ -26,6 +26,8 @@ type statements struct {
 	fields []revision.Field
 	// keys tells for each field whether ON CONFLICT names it.
 	keys []bool
+	// updates tells of DO UPDATE with a field outside of the key.
+	updates bool
 	// identifies tells that the sink makes the _id of each document.
 	identifies bool
 	// newer is the field of IF NEWER, and stored the expression of its value in a document; empty without that clause.
@@ -42,6 +44,7 @@ func newStatements(plan *revision.MongoDBSink, fields []revision.Field) *stateme
 		s.keys = append(s.keys, plan.Conflict != nil && slices.Contains(plan.Conflict.Columns, field.Name))
 		s.identifies = s.identifies && field.Name != "_id"
 	}
+	s.updates = plan.Conflict != nil && plan.Conflict.Update && slices.Contains(s.keys, false)
 	return s
 }
 
@@ -127,12 +130,12 @@ func withoutEffect(entry bsoncore.Document, deletes bool) bsoncore.Document {
 
 func (s *statements) set(to []byte, row *connector.Row) (_ []byte, err error) {
 	operator := "$setOnInsert"
-	if s.plan.Conflict.Update {
+	if s.updates {
 		operator = "$set"
 	}
 	update, to := bsoncore.AppendDocumentElementStart(to, "u")
 	assigned, to := bsoncore.AppendDocumentElementStart(to, operator)
-	to, err = s.assign(to, row, !s.plan.Conflict.Update) // a new document gets its keys from the filter, but an operator must not be empty
+	to, err = s.assign(to, row, !s.updates) // a new document gets its keys from the filter, but an operator must not be empty
 	return end(end(to, assigned), update), err
 }
 

@@ -52,6 +52,8 @@ type database struct {
 	notices *connector.Notices
 	// acknowledged tells that sources rely on a commit, so notices hear of one that a crash undoes.
 	acknowledged bool
+	// unchecked tells that the session ignores foreign keys.
+	unchecked bool
 
 	conn connection
 	// packet is the size of the largest statement that the server takes.
@@ -89,7 +91,7 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 		return nil, &failure.Internal{Detail: "a MySQL sink has another plan or no client"}
 	}
 	settings := connector.SettingsOf(config.Client)
-	checked, options, err := read(settings)
+	checked, own, err := read(settings)
 	if err != nil {
 		return nil, err
 	}
@@ -100,9 +102,10 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 	if err != nil {
 		return nil, settings.Unusable("addr", "cannot be used", err)
 	}
+	options := table.Options{Timeout: own.Timeout, AwaitsPartition: own.MissingPartition == "wait", Conflict: plan.Conflict}
 	d := &database{dialer: dialer, user: checked.User, plan: plan, options: options, notices: config.Notices, statement: newStatement(plan, table.Stored(plan.Conflict, config.Columns))}
 	d.acknowledged = config.Delivery.Mode != revision.AckModeNoAck
-	options.Conflict = plan.Conflict
+	d.unchecked = !own.ForeignKeyChecks
 	return table.NewSink(config, options, plan.Table, plan.MaxBatch, d), nil
 }
 
@@ -116,14 +119,14 @@ func Check(client *revision.Client, _ bool) error {
 	return err
 }
 
-func read(settings connector.Settings) (*mysql.Config, table.Options, error) {
+func read(settings connector.Settings) (*mysql.Config, clientconfig.MySQL, error) {
 	var c clientconfig.MySQL
 	err := settings.Read(&c)
 	if err != nil {
-		return nil, table.Options{}, err
+		return nil, c, err
 	}
 	config, err := configure(settings, c.Addr)
-	return config, table.Options{Timeout: c.Timeout, AwaitsPartition: c.MissingPartition == "wait"}, err
+	return config, c, err
 }
 
 func (d *database) Prepare(ctx context.Context) (transactional bool, err error) {
@@ -148,6 +151,9 @@ func (d *database) connect(ctx context.Context) error {
 	_, err = d.conn.ExecContext(ctx, session+truncating, nil)
 	if isAnswer(err) { // TiDB calls itself MySQL 8, and has no such mode
 		_, err = d.conn.ExecContext(ctx, session, nil)
+	}
+	if err == nil && d.unchecked {
+		_, err = d.conn.ExecContext(ctx, "SET foreign_key_checks = 0", nil)
 	}
 	if err != nil {
 		return err
@@ -256,6 +262,9 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	result, err := d.conn.ExecContext(ctx, text, nil)
 	if err != nil {
 		d.stale, d.abandoned = true, !isAnswer(err)
+		if len(rows) == 1 && ofForeignKey(err) {
+			table.WarnOfForeignKey(d.notices, d.plan.Table, "'foreign_key_checks' = 'false'")
+		}
 		return 0, d.judge(ctx, err, len(rows) == 1)
 	}
 	if d.nullKeys.Missed(columns, rows) && !table.Deletes(d.plan.Conflict, columns, rows[0]) {

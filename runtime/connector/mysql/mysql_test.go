@@ -22,6 +22,7 @@ func TestAgainstTheServer(t *testing.T) {
 		Database: mysqltest.Start(t), Opener: Open, Quote: quote, Stamp: "datetime(6) DEFAULT now(6)",
 		Rounding: []tabletest.Rounded{{Type: "binary(5)", Kind: datatype.KindString, Value: `"abc"`}, {Type: "float(6, 2)", Kind: datatype.KindF64, Value: "0.126"}, {Type: "time(1)", Kind: datatype.KindString, Value: `"01:02:03.46"`}},
 		Widen:    "ALTER TABLE %s MODIFY v bigint", Login: "CREATE USER %[1]s IDENTIFIED BY 'secret'; GRANT INSERT ON %[2]s TO %[1]s",
+		Unchecked: revision.Setting{Key: "foreign_key_checks", Value: "false"},
 		Plan: func(to tabletest.Target) revision.Sink {
 			return &revision.MySQLSink{Table: to.Table, Conflict: to.Conflict, MaxBatch: to.MaxBatch}
 		},

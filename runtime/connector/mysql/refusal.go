@@ -90,6 +90,12 @@ func (d *database) judge(ctx context.Context, err error, alone bool) error {
 	return &table.Unexplained{Code: code, Cause: unknown}
 }
 
+// ofForeignKey reports whether a row lacks its parent, or still has children. A user without privileges on the other table may get the first two numbers.
+func ofForeignKey(err error) bool {
+	e, answered := errors.AsType[*mysql.MySQLError](err)
+	return answered && slices.Contains([]uint16{1216, 1217, 1451, 1452}, e.Number)
+}
+
 // unwritten names a column of the table that an error is about, if VALUES lacks all such columns and none is
 // generated; else it is empty.
 func (d *database) unwritten(ctx context.Context, e *mysql.MySQLError) (name string) {

@@ -43,6 +43,8 @@ type database struct {
 	missed   bool
 	// literals tells that a text for a bytea column stands for other bytes than its own.
 	literals bool
+	// replica tells that each transaction begins with asReplica.
+	replica bool
 
 	conn *pgconn.PgConn
 	// types are the OIDs of the columns for which the statement was made on this connection.
@@ -86,6 +88,7 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 	options := table.Options{Timeout: own.Timeout, AwaitsPartition: own.MissingPartition == "wait", Conflict: plan.Conflict}
 	d := &database{config: settings, plan: plan, options: options, notices: config.Notices, unwritten: map[string]bool{}}
 	d.literals = own.Bytea == "literal"
+	d.replica = own.SessionReplicationRole == "replica"
 	d.acknowledged = config.Delivery.Mode != revision.AckModeNoAck
 	for i, field := range table.Stored(plan.Conflict, config.Columns) {
 		d.columns = append(d.columns, column{name: field.Name, form: table.Form{Documents: field.Document}})
@@ -101,6 +104,9 @@ func (d *database) Prepare(ctx context.Context) (transactional bool, err error) 
 	if d.conn == nil {
 		if d.conn, err = pgconn.ConnectConfig(ctx, d.config); err != nil {
 			return false, d.trouble(err)
+		}
+		if err := d.checkRole(ctx); err != nil {
+			return false, err
 		}
 	}
 	if err := d.describe(ctx); err != nil {
@@ -121,6 +127,7 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	if deletes {
 		statement = deletion(d.plan, d.columns, columns, rows)
 	}
+	d.setRole(&batch)
 	d.nulls = false
 	d.repeats.reset(columns, d.columns, d.keys, rows)
 	for first := 0; first < len(rows); {
@@ -138,17 +145,23 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	results := d.conn.ExecBatch(ctx, &batch)
 	for results.NextResult() {
 		tag, _ := results.ResultReader().Close() // results keeps the error
-		stored += int(tag.RowsAffected())
+		if !tag.Select() {
+			stored += int(tag.RowsAffected())
+		}
 	}
 	if err = results.Close(); err != nil {
+		if len(rows) == 1 {
+			d.warnOfRole(err)
+		}
 		err = d.judge(ctx, err, len(rows) == 1)
 	}
 	if cap(d.buffer) > 2*chunkBytes {
 		d.buffer, d.arrays = nil, nil
 	}
-	if deletes { // a row that is not there is as it should be
+	if deletes || len(d.keys) == len(d.columns) { // a row that has changed nothing is as it should be
 		stored = len(rows)
-	} else if err == nil && !d.missed && d.nullKeys.Missed(columns, rows) {
+	}
+	if !deletes && err == nil && !d.missed && d.nullKeys.Missed(columns, rows) {
 		d.missed = true
 		d.notices.Warn(table.NullKeySubject, table.NullKeyWarning(d.plan.Table)+", or make the key UNIQUE NULLS NOT DISTINCT")
 	}
@@ -163,7 +176,7 @@ func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32, pl
 	if err := d.fill(columns, []int32{row}, rowBytes); err != nil {
 		return err
 	}
-	statement := insertion(&plan, d.columns)
+	statement := insertion(&plan, d.columns, d.replica)
 	if table.Deletes(d.plan.Conflict, columns, row) {
 		statement = deletion(d.plan, d.columns, columns, []int32{row})
 	}
@@ -174,6 +187,7 @@ func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32, pl
 func (d *database) rollBack(ctx context.Context, statement string, values [][]byte, formats []int16) error {
 	var batch pgconn.Batch
 	batch.ExecParams("BEGIN", nil, nil, nil, nil)
+	d.setRole(&batch)
 	batch.ExecParams("SET CONSTRAINTS ALL IMMEDIATE", nil, nil, nil, nil)
 	batch.ExecParams(statement, values, nil, formats, nil)
 	err := d.conn.ExecBatch(ctx, &batch).Close()

@@ -21,6 +21,7 @@ func TestAgainstTheServer(t *testing.T) {
 	s := subject{&tabletest.Subject{
 		Database: postgrestest.Start(t), Opener: Open, Quote: quote, Stamp: "bigint DEFAULT txid_current()",
 		Widen: "ALTER TABLE %s ALTER v TYPE bigint", Login: "CREATE USER %[1]s PASSWORD 'secret'; GRANT INSERT ON %[2]s TO %[1]s",
+		Unchecked: revision.Setting{Key: "session_replication_role", Value: "replica"},
 		Plan: func(to tabletest.Target) revision.Sink {
 			return &revision.PostgresSink{Table: to.Table, Conflict: to.Conflict, MaxBatch: to.MaxBatch}
 		},
@@ -44,8 +45,26 @@ func TestAgainstTheServer(t *testing.T) {
 	t.Run("sslrootcert=system", s.systemAuthorities)
 	t.Run("a commit that a crash undoes is told", s.durability)
 	t.Run("bytea as change capture gives it", s.literals)
+	t.Run("a replica waits for its privilege and keeps identities", s.replica)
 	t.Run("large rows", s.large)
 	t.Run("sslmode", s.sslmode)
+}
+
+func (s subject) replica(t *testing.T) {
+	name := s.Create(t, "k bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, v bigint")
+	target := tabletest.Target{Table: name, Columns: tabletest.Pair, Conflict: &revision.Conflict{}}
+	require.ErrorContains(t, s.Open(t, target).Trouble("[7]", "[1]"), replicaSetting)
+
+	s.Must(t, "CREATE USER copier PASSWORD 'secret'; GRANT INSERT ON "+name+" TO copier")
+	target.Settings = []revision.Setting{s.Unchecked, {Key: "addr", Value: "postgres://copier:secret@" + s.Address + "/shop"}}
+	sink := s.Open(t, target)
+	require.ErrorContains(t, sink.Trouble("[7]", "[1]"), "GRANT SET ON PARAMETER")
+	s.Must(t, "GRANT SET ON PARAMETER session_replication_role TO copier")
+	sink.Store("[7,7]", "[1,2]")
+	require.Equal(t, "1", connectortest.Standing(sink.Notices, "skipped rows"))
+	s.Must(t, "REVOKE SET ON PARAMETER session_replication_role FROM copier")
+	require.ErrorContains(t, sink.Trouble("[8,9]", "[1,2]"), "session_replication_role", "each transaction sets the role")
+	require.Equal(t, []string{"7"}, s.Must(t, "SELECT k FROM "+name))
 }
 
 func (s subject) literals(t *testing.T) {

@@ -82,6 +82,9 @@ func (d *database) judge(ctx context.Context, err error, alone bool) error {
 	if !answered || !mayBeOfValues(e) {
 		return d.trouble(err)
 	}
+	if e.Code == "428C9" && e.Where == "" && strings.Contains(e.Hint, "OVERRIDING SYSTEM VALUE") {
+		return fmt.Errorf("%w; leave the identity column out of VALUES, or copy its values with %s in the client", d.trouble(err), replicaSetting)
+	}
 	facts := "SQLSTATE " + e.Code
 	if reason(e) == "" {
 		return d.doubt(ctx, e, alone)

@@ -74,7 +74,7 @@ func (d *database) describe(ctx context.Context) error {
 	if err := errors.Join(d.warnOfCrashes(ctx), d.warnOfNoKey(ctx), d.readNullKeys(ctx)); err != nil {
 		return err
 	}
-	d.types, d.statement = list+precisions, insertion(d.plan, d.columns)
+	d.types, d.statement = list+precisions, insertion(d.plan, d.columns, d.replica)
 	return d.checkKey(ctx)
 }
 
@@ -132,23 +132,27 @@ func deletion(plan *revision.PostgresSink, columns []column, values []arrow.Arra
 		strings.Join(conditions, " AND ")
 }
 
-// insertion returns the statement of a sink.
-func insertion(plan *revision.PostgresSink, columns []column) string {
+// insertion returns the statement of a sink. A replica keeps the values that the identity columns of its source have given.
+func insertion(plan *revision.PostgresSink, columns []column, replica bool) string {
 	var updates []string
-	text := "INSERT INTO " + tableName(plan.Table) + " AS stored (" + names(columns) + ") " + selection(columns)
+	text := "INSERT INTO " + tableName(plan.Table) + " AS stored (" + names(columns) + ") "
+	if replica {
+		text += "OVERRIDING SYSTEM VALUE "
+	}
+	text += selection(columns)
 	if plan.Conflict == nil {
 		return text
 	}
 	if text += " ON CONFLICT"; len(plan.Conflict.Columns) > 0 {
 		text += " (" + quoteAll(plan.Conflict.Columns) + ")"
 	}
-	if !plan.Conflict.Update {
-		return text + " DO NOTHING"
-	}
 	for _, c := range columns {
 		if !slices.Contains(plan.Conflict.Columns, c.name) {
 			updates = append(updates, quote(c.name)+" = excluded."+quote(c.name))
 		}
+	}
+	if !plan.Conflict.Update || len(updates) == 0 {
+		return text + " DO NOTHING"
 	}
 	if text += " DO UPDATE SET " + strings.Join(updates, ", "); plan.Conflict.Newer != "" {
 		text += " WHERE " + notOlder(plan.Conflict)

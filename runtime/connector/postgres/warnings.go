@@ -77,7 +77,7 @@ func (d *database) readNullKeys(ctx context.Context) error {
 	}
 	for _, part := range found.Rows {
 		if named := d.plan.Conflict.Columns; len(named) > 0 && !slices.Contains(named, string(part[1])) {
-			delete(d.nullKeys, string(part[0]))
+			d.nullKeys.Remove(string(part[0]))
 		}
 	}
 	if !d.nullKeys.Possible() {

@@ -6,41 +6,66 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 )
 
-// NullKeys has for each unique key by which ON CONFLICT can find a row, by its name, the columns of VALUES in which a null
-// equals no other null.
-type NullKeys map[string][]int
+// NullKeys are the unique keys by which ON CONFLICT can find a row.
+type NullKeys []nullKey
+
+type nullKey struct {
+	name string
+	// columns are the columns of VALUES in which a null equals no other null.
+	columns []int
+	// nulls is memory of Missed.
+	nulls []Nulls
+}
 
 // Add notes a column of a key. A column of -1 is not in VALUES.
-func (k NullKeys) Add(key string, column int, distinct bool) {
+func (k *NullKeys) Add(name string, column int, distinct bool) {
 	if column < 0 {
 		return
 	}
-	columns := k[key]
-	if distinct {
-		columns = append(columns, column)
+	at := slices.IndexFunc(*k, func(key nullKey) bool { return key.name == name })
+	if at < 0 {
+		at = len(*k)
+		*k = append(*k, nullKey{name: name})
 	}
-	k[key] = columns
+	if distinct {
+		key := &(*k)[at]
+		key.columns, key.nulls = append(key.columns, column), append(key.nulls, Nulls{})
+	}
+}
+
+// Remove forgets a key.
+func (k *NullKeys) Remove(name string) {
+	*k = slices.DeleteFunc(*k, func(key nullKey) bool { return key.name == name })
 }
 
 // Possible reports whether a row can have such a null in every key.
 func (k NullKeys) Possible() bool {
-	return k.inEvery(func(int) bool { return true })
+	return len(k) > 0 && !slices.ContainsFunc(k, func(key nullKey) bool { return len(key.columns) == 0 })
 }
 
 // Missed reports whether any of the rows has such a null in every key, and so never meets a stored row.
 func (k NullKeys) Missed(columns []arrow.Array, rows []int32) bool {
-	return k.inEvery(func(i int) bool { return columns[i].NullN() > 0 }) && slices.ContainsFunc(rows, func(row int32) bool {
-		return k.inEvery(func(i int) bool { return columns[i].IsNull(int(row)) })
-	})
+	possible := len(k) > 0
+	for _, key := range k {
+		for i, column := range key.columns {
+			key.nulls[i] = NullsOf(columns[column])
+		}
+		possible = possible && slices.ContainsFunc(key.nulls, func(nulls Nulls) bool { return nulls.valid != nil })
+	}
+	missed := possible && slices.ContainsFunc(rows, k.nullInEvery)
+	for _, key := range k {
+		clear(key.nulls) // or the keys would keep the batch alive
+	}
+	return missed
 }
 
-func (k NullKeys) inEvery(null func(column int) bool) bool {
-	for _, columns := range k {
-		if !slices.ContainsFunc(columns, null) {
+func (k NullKeys) nullInEvery(row int32) bool {
+	for i := range k {
+		if !slices.ContainsFunc(k[i].nulls, func(nulls Nulls) bool { return nulls.Has(row) }) {
 			return false
 		}
 	}
-	return len(k) > 0
+	return true
 }
 
 // NullKeySubject is the subject of NullKeyWarning.

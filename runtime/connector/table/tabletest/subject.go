@@ -43,6 +43,8 @@ type Subject struct {
 	Widen string
 	// Login is the statement that makes the user %s with the password secret, who may insert into the table %s and no more.
 	Login string
+	// Unchecked is the setting that turns foreign keys off.
+	Unchecked revision.Setting
 	// Rounding lists further types that change what they store.
 	Rounding []Rounded
 }

@@ -28,6 +28,8 @@ func Suite(t *testing.T, s *Subject) {
 	t.Run("rows count as written one after another", s.sequence)
 	t.Run("IF NEWER and OR DELETE mirror a stream of changes", s.mirror)
 	t.Run("a deletion fails alone", s.deletions)
+	t.Run("a table may have only its key", s.onlyKey)
+	t.Run("a copy may ignore foreign keys", s.foreignKeys)
 	t.Run("a deletion finds what its columns have rounded", s.rounded)
 	t.Run("chunks keep to MAX BATCH", s.chunks)
 	t.Run("names and values stay text", s.text)
@@ -135,6 +137,39 @@ func (s *Subject) deletions(t *testing.T) {
 		Columns: []revision.Field{Pair[0], Column("j", datatype.KindI64), Pair[1], Column("OR DELETE", datatype.KindBool)},
 	}).Store("[null,1,2]", "[1,null,2]", "[0,0,0]", "[true,true,true]")
 	require.Equal(t, []string{"2", "4", "5"}, s.Must(t, "SELECT v FROM "+name+" ORDER BY v"))
+}
+
+func (s *Subject) onlyKey(t *testing.T) {
+	name := s.Create(t, "k bigint, v bigint, PRIMARY KEY (k, v)")
+	sink := s.Open(t, deleting(name, "k", "v"))
+	sink.Store("[1,1,1,2,1,2,2]", "[1,2,2,1,1,1,1]", "[false,false,false,false,true,true,false]")
+	require.Equal(t, []string{"12", "21"}, s.Must(t, "SELECT 10 * k + v FROM "+name+" ORDER BY k"))
+	require.Empty(t, sink.standing("skipped rows"))
+}
+
+// deleting returns a target of Pair with OR DELETE.
+func deleting(name string, key ...string) Target {
+	return Target{
+		Table: name, Columns: []revision.Field{Pair[0], Pair[1], Column("OR DELETE", datatype.KindBool)},
+		Conflict: &revision.Conflict{Columns: key, Update: true, Deletes: true},
+	}
+}
+
+// foreignKeys writes a child before its parent, and deletes a parent before its child.
+func (s *Subject) foreignKeys(t *testing.T) {
+	parents := s.Create(t, "k bigint PRIMARY KEY, v bigint")
+	children := s.Create(t, "k bigint PRIMARY KEY, v bigint, FOREIGN KEY (v) REFERENCES "+parents+" (k)")
+	s.Must(t, "INSERT INTO "+parents+" VALUES (1, 1); INSERT INTO "+children+" VALUES (1, 1)")
+	for _, change := range [][]string{{parents, "[1]", "[1]", "[true]"}, {children, "[2]", "[2]", "[false]"}} {
+		target, row := deleting(change[0], "k"), change[1:]
+		checked := s.Open(t, target)
+		require.Contains(t, checked.Reasons(row...)[0], "it violates a")
+		require.Contains(t, checked.standing("foreign keys"), "'"+s.Unchecked.Key+"' = '"+s.Unchecked.Value+"'")
+		target.Settings = []revision.Setting{s.Unchecked}
+		s.Open(t, target).Store(row...)
+	}
+	require.Empty(t, s.Must(t, "SELECT k FROM "+parents))
+	require.Equal(t, []string{"1", "2"}, s.Must(t, "SELECT v FROM "+children+" ORDER BY k"))
 }
 
 func (s *Subject) rounded(t *testing.T) {
