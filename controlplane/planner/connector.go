@@ -103,7 +103,7 @@ func (l connectorLowering) PostgresSource(m *model.PostgresSource) *revision.Pos
 }
 
 func (l connectorLowering) FileSource(m *model.FileSource) *revision.FileSource {
-	lowered := &revision.FileSource{Client: l.client(m.Client), Location: m.Location, InTimeOrder: m.InTimeOrder}
+	lowered := &revision.FileSource{Client: l.client(m.Client), Location: m.Location, InTimeOrder: m.InTimeOrder, SkipsChanged: m.SkipsChanged}
 	if m.Match != nil {
 		lowered.Match = *m.Match
 	}

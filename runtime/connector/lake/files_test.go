@@ -246,6 +246,31 @@ func TestANewVersionOfAFileGivesAWarning(t *testing.T) {
 	})
 }
 
+func TestOnChangeSkipReadsOneVersionOfEachName(t *testing.T) {
+	inFolder(t, func(t *testing.T, r *reading) {
+		r.plan.Every = int64(time.Hour)
+		run := func(skips bool, meanwhile func()) {
+			r.plan.SkipsChanged = skips
+			stop := r.start()
+			pass(3 * time.Hour)
+			meanwhile()
+			pass(48 * time.Hour)
+			stop()
+		}
+		run(false, func() { r.put("a", "a") })
+		run(true, func() {})
+		r.put("a", "a", "while stopped")
+		r.put("b", "b")
+		run(true, func() { r.put("b", "b", "while running") })
+		require.Contains(t, r.standing("versions"), "file 'b' has changed, and its new version is skipped (changed files: 2)")
+		require.Empty(t, r.standing("replaced files"))
+		r.put("b", "b", "a third version")
+		run(true, func() {})
+		run(false, func() { r.put("a", "without the clause") })
+		require.Equal(t, []string{"a", "b", "without the clause"}, r.graph.Records())
+	})
+}
+
 func TestAnAbsentFileIsForgottenAfterADay(t *testing.T) {
 	inFolder(t, func(t *testing.T, r *reading) {
 		r.plan.Every = int64(time.Hour)

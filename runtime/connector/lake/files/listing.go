@@ -78,7 +78,7 @@ func (s *source) list(ctx context.Context) (*found, error) {
 	}
 	now.files = append(now.files, s.retryUnreadable(ctx)...)
 	slices.SortFunc(now.files, func(a, b storage.Object) int { return strings.Compare(a.Name, b.Name) })
-	s.warnOfRepeats(now.files)
+	now.files = s.siftVersions(now.files)
 	s.waiting, s.unread, s.skipped = waiting, len(now.files), skipped
 	now.busy = now.busy || len(now.files)+len(s.unreadable) > 0
 	if now.busy {

@@ -78,7 +78,7 @@ type source struct {
 	pause      time.Duration
 	witnesses  witnesses
 	// repeated has the hashes of the names that have come in a second version.
-	repeated map[uint64]bool
+	repeated map[int64]bool
 
 	// outage spaces the tries after failures of the store or of a save, and retry those after failed records.
 	outage, retry connector.Backoff
@@ -105,7 +105,7 @@ func (f Folders) Open(_ context.Context, config connector.SourceConfig) (connect
 	s := &source{
 		Status: connector.NewStatus(config.Ingestor), config: config, plan: plan, local: config.Client.System == "FOLDER",
 		outage: connector.NewBackoff(connector.DefaultRetry), retry: connector.NewBackoff(config.Delivery.Retry),
-		unreadable: map[digest]unreadableFile{}, repeated: map[uint64]bool{},
+		unreadable: map[digest]unreadableFile{}, repeated: map[int64]bool{},
 		impaired: listing, // so that the first one reports the source as ready
 	}
 	var err error
@@ -184,6 +184,7 @@ func (s *source) follow(ctx context.Context) (_ trouble, err error) {
 		if s.tracker, err = loadFileTracker(ctx, s.config.Offsets, s.config.Rewound.Number); err != nil {
 			return listing, err
 		}
+		s.tracker.byName = s.plan.SkipsChanged
 	}
 	s.rounds = nil
 	for before := (*found)(nil); ; {

@@ -42,8 +42,8 @@ type sighting struct {
 	absent int64
 	// listing is the number of the last one that had it.
 	listing uint64
-	// name is the hash of its name; 0 if the file has been absent since the start.
-	name uint64
+	// name is its nameHash; 0 if that was not saved, and no listing has had the file since the start.
+	name int64
 }
 
 // openFile is one of which records may have been delivered, and not all are settled.
@@ -73,6 +73,8 @@ type fileTracker struct {
 	open     []*openFile
 	finished map[digest]sighting
 	listing  uint64
+	// byName tells of ON CHANGE SKIP, under which the hashes of the names are saved too.
+	byName bool
 
 	// changed tells that there is something to save, and changes are the entries among it.
 	changed bool
@@ -113,6 +115,8 @@ func (t *fileTracker) restore(saved *checkpoint.Files) error {
 	for entry := range slices.Chunk(saved.Digests, entryBytes) {
 		if absent := int64(binary.LittleEndian.Uint64(entry[len(digest{}):])); absent == forgotten {
 			delete(t.finished, digest(entry))
+		} else if absent < forgotten {
+			t.finished[digest(entry)] = sighting{absent: t.finished[digest(entry)].absent, name: absent}
 		} else {
 			t.finished[digest(entry)] = sighting{absent: absent}
 		}
@@ -144,15 +148,15 @@ func (t *fileTracker) committed() int64 {
 func (t *fileTracker) see(d digest, name string) bool {
 	was, finished := t.finished[d]
 	if finished {
-		t.finished[d] = sighting{listing: t.listing + 1, name: xxh3.HashString(name)}
+		t.finished[d] = sighting{listing: t.listing + 1, name: nameHash(name)}
 	}
-	if was.absent != 0 {
+	if was.absent != 0 || finished && t.byName && was.name == 0 {
 		t.note(d, 0)
 	}
 	return finished
 }
 
-// listed ends a listing that is complete. What it lacks is absent, and gone counts the files that are newly so.
+// listed ends a listing that is complete. What it lacks is absent, and gone counts the files of unknown name that are newly so.
 func (t *fileTracker) listed(now time.Time) (gone int) {
 	t.listing++
 	for d, was := range t.finished {
@@ -160,7 +164,9 @@ func (t *fileTracker) listed(now time.Time) (gone int) {
 		case was.listing == t.listing:
 		case was.absent == 0:
 			t.finished[d] = sighting{absent: now.Unix(), name: was.name}
-			gone++
+			if was.name == 0 {
+				gone++
+			}
 			t.note(d, now.Unix())
 		case now.Sub(time.Unix(was.absent, 0)) >= memory:
 			delete(t.finished, d)
@@ -171,7 +177,15 @@ func (t *fileTracker) listed(now time.Time) (gone int) {
 }
 
 func (t *fileTracker) note(d digest, absent int64) {
-	t.changes, t.changed = appendEntry(t.changes, d, absent), true
+	t.changes, t.changed = t.appendFile(t.changes, d, absent), true
+}
+
+func (t *fileTracker) appendFile(to []byte, d digest, absent int64) []byte {
+	to = appendEntry(to, d, absent)
+	if t.byName && t.finished[d].name != 0 {
+		to = appendEntry(to, d, t.finished[d].name)
+	}
+	return to
 }
 
 func appendEntry(to []byte, d digest, absent int64) []byte {
@@ -234,8 +248,8 @@ func (t *fileTracker) settle(records int64) {
 			return
 		}
 		t.open, t.changed = t.open[1:], true
-		if !f.lost {
-			t.finished[f.digest] = sighting{name: xxh3.HashString(f.Name)}
+		if !f.lost || t.byName {
+			t.finished[f.digest] = sighting{name: nameHash(f.Name)}
 			t.note(f.digest, 0)
 		}
 	}
@@ -265,7 +279,7 @@ func (t *fileTracker) save(ctx context.Context) error {
 		writes, entries = 1, len(t.finished)
 		files.Digests, files.Follows = make([]byte, 0, entries*entryBytes), false
 		for d, seen := range t.finished {
-			files.Digests = appendEntry(files.Digests, d, seen.absent)
+			files.Digests = t.appendFile(files.Digests, d, seen.absent)
 		}
 	}
 	t.writes, t.changes = 0, nil // nobody knows what the store has after a failure
