@@ -95,6 +95,9 @@ func (d *description) extent(m *model.WindowProcessor) {
 			d.line("ttl", m.Emit.TTL.Text)
 		}
 	}
+	if m.TimestampAtEnd {
+		d.line("timestamp", "AT END")
+	}
 }
 
 // structure is one shared accumulator of a window processor.

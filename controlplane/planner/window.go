@@ -82,6 +82,7 @@ func (a *accumulators) argument(e typing.Expression, fresh bool) uint32 {
 // window returns the operation after all routes were lowered.
 func (a *accumulators) window(t *tables, m *contract.Window) *revision.WindowProcessor {
 	lowered := &revision.WindowProcessor{Width: bound(m.Width), Step: bound(m.Step), Alignment: alignment(m), Calendar: calendar(m.Calendar), UntilEnd: m.UntilEnd}
+	lowered.TimestampAtEnd = m.TimestampAtEnd
 	a.assignment = ""
 	for _, group := range m.Groups {
 		lowered.Groups = append(lowered.Groups, a.aggregate(group))

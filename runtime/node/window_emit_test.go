@@ -283,8 +283,17 @@ func TestTheTimeOfAGroupNeverGoesBack(t *testing.T) {
 	}
 	require.Equal(t, []any{"2", int64(40)}, emit(50, 40))
 	require.Equal(t, []any{"4", int64(40)}, emit(30, 20))
-	state := d.task.TakeState()
-	d.task = d.prepare(plan)
-	require.Zero(t, state.PassTo(d.task))
+	restart := func(atEnd bool) {
+		state := d.task.TakeState()
+		windows.TimestampAtEnd = atEnd
+		d.task = d.prepare(plan)
+		require.Zero(t, state.PassTo(d.task))
+	}
+	restart(false)
 	require.Equal(t, []any{"5", int64(40)}, emit(10))
+	restart(true)
+	require.Equal(t, []any{"6", int64(50)}, emit(10))
+	require.Equal(t, []any{"8", int64(70)}, emit(70, 60))
+	restart(false)
+	require.Equal(t, []any{"9", int64(70)}, emit(10))
 }

@@ -93,6 +93,8 @@ type Window struct {
 	Emit        *model.WindowEmit
 	// UntilEnd tells of LATENESS ALL, or of WIDTH ALL without EMIT EACH.
 	UntilEnd bool
+	// TimestampAtEnd dates the results at the last instant of their window.
+	TimestampAtEnd bool
 	// Groups are the values of GROUP BY.
 	Groups []*typing.Aggregate
 	// Latest is nil without LATEST BY.

@@ -16,6 +16,7 @@ import (
 func (r *resolver) VisitWindowProcessor(m *model.WindowProcessor) Contract {
 	r.extent(m)
 	r.emit(m)
+	r.timestampAtEnd(m)
 	forms := make([]form, len(m.Routes))
 	for i := range m.Routes {
 		route, path := &m.Routes[i], at("", "routes", i)
@@ -31,7 +32,7 @@ func (r *resolver) VisitWindowProcessor(m *model.WindowProcessor) Contract {
 			window := &Window{
 				Width: m.Width, Step: m.Step, Alignment: m.Alignment, Session: m.Session, Calendar: m.Calendar, Emit: m.Emit,
 				UntilEnd: m.All && m.Emit == nil || m.Alignment != nil && m.Alignment.LatenessAll, Groups: r.groups(m.Groups, f),
-				Latest: r.latest(m, f),
+				Latest: r.latest(m, f), TimestampAtEnd: m.TimestampAtEnd,
 			}
 			if m.Calendar != nil {
 				window.Width.Duration = &model.Duration{Nanoseconds: calendarDays[m.Calendar.Unit] * int64(24*time.Hour)}
@@ -141,6 +142,13 @@ func (r *resolver) latest(m *model.WindowProcessor, f *frame) *Latest {
 		r.report.Add("latest.keys", &failure.MissingPart{Part: "field"})
 	}
 	return &Latest{Key: r.keyFields("latest.keys", "LATEST BY", m.Latest.Keys, f), Delete: r.predicate("latest.delete", clause.LatestDelete, f, m.Latest.Delete)}
+}
+
+// timestampAtEnd checks that the windows have an end which the watermark passes.
+func (r *resolver) timestampAtEnd(m *model.WindowProcessor) {
+	if m.TimestampAtEnd && m.Alignment == nil && m.Session == nil {
+		r.report.Add("timestamp_at_end", &failure.MisplacedClause{Clause: "TIMESTAMP AT END", Requirement: "needs ALIGNED windows, a calendar window or sessions"})
+	}
 }
 
 // groups lets the routes read the fields of GROUP BY.

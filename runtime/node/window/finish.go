@@ -50,6 +50,9 @@ func (w *aggregator) finish(c *closing) {
 		low, high = min(low, int64(record[lowWord])), max(high, int64(record[highWord]))
 		out.Low = append(out.Low, int64(record[lowWord]))
 	}
+	if w.plan.TimestampAtEnd && (w.plan.Emit == nil || c.closed) {
+		out.Low = repeated(out.Low[:first], c.end-1, whole.groups)
+	}
 	out.High, out.Keys = repeated(out.High, c.now, whole.groups), repeated(out.Keys, c.state.key, whole.groups)
 	out.Rows, out.Windows = repeated(out.Rows, w.row, whole.groups), repeated(out.Windows, int32(first), whole.groups)
 	if w.plan.Width.Duration == 0 {

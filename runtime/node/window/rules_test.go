@@ -180,6 +180,7 @@ const future = 1 << 40
 // play feeds a table in random batches as one partition does, and returns the results and the number of refused rows.
 func play(t *testing.T, random *rand.Rand, plan *revision.WindowProcessor, rows []tableRow, restarts bool) (results [][]any, late int) {
 	set, saved, mark, most := NewSet(plan, 0), &disk{}, watermark.None, 1+random.IntN(len(rows))
+	promised := watermark.None
 	take := func() {
 		done, columns, err := set.Take()
 		require.NoError(t, err)
@@ -190,6 +191,14 @@ func play(t *testing.T, random *rand.Rand, plan *revision.WindowProcessor, rows 
 				result[i] = cellOf(column, row)
 			}
 			results = append(results, result)
+			if plan.TimestampAtEnd {
+				require.EqualValues(t, result[1], done.Low[row]+1, "the last instant before window_end()")
+				require.GreaterOrEqual(t, done.Low[row], promised)
+			}
+		}
+		if plan.TimestampAtEnd && set.Closed != watermark.None {
+			promised = max(promised, set.Earliest())
+			require.True(t, set.DueAt(set.Closed) || plan.Gap > plan.Width.Duration || promised >= set.Closed, "an open window holds nobody back")
 		}
 	}
 	if restarts {
@@ -198,8 +207,8 @@ func play(t *testing.T, random *rand.Rand, plan *revision.WindowProcessor, rows 
 	// A crash goes back to the last write: no later result was published, and the source brings the later rows again.
 	var rollBack func()
 	written := func() {
-		rowsThen, resultsThen, markThen, lateThen := rows, results, mark, late
-		rollBack = func() { rows, results, mark, late = rowsThen, resultsThen, markThen, lateThen }
+		rowsThen, resultsThen, markThen, lateThen, promisedThen := rows, results, mark, late, promised
+		rollBack = func() { rows, results, mark, late, promised = rowsThen, resultsThen, markThen, lateThen, promisedThen }
 	}
 	written()
 	for len(rows) > 0 {
@@ -453,7 +462,7 @@ func TestGroupsOfAlignedWindowsAgreeWithAPlainLoop(t *testing.T) {
 		width := step + []int64{0, random.Int64N(8), 4*step + random.Int64N(6), 4*step + random.Int64N(6)}[random.IntN(4)]
 		plan := &revision.WindowProcessor{
 			Width: revision.WindowBound{Duration: width}, Step: revision.WindowBound{Duration: step}, UntilEnd: random.IntN(6) == 0,
-			Alignment: &revision.Alignment{Offset: random.Int64N(step), Lateness: random.Int64N(3)},
+			Alignment: &revision.Alignment{Offset: random.Int64N(step), Lateness: random.Int64N(3)}, TimestampAtEnd: random.IntN(2) == 0,
 		}
 		agree(t, random, withAggregates(plan, random.IntN(3), random.IntN(5) == 0), drawTable(random, 1+random.IntN(100), width*random.Int64N(3)))
 	})
@@ -471,6 +480,7 @@ func TestSessionsAgreeWithAPlainLoop(t *testing.T) {
 	forSeeds(t, uint64(effort.Times(80, 800)), func(t *testing.T, random *rand.Rand) {
 		plan := &revision.WindowProcessor{
 			Gap: 1 + random.Int64N(5), Width: revision.WindowBound{Duration: 1 + random.Int64N(20)}, Alignment: &revision.Alignment{Lateness: random.Int64N(3) * random.Int64N(6)},
+			TimestampAtEnd: random.IntN(2) == 0,
 		}
 		agree(t, random, withAggregates(plan, 0, true), drawTable(random, 1+random.IntN(80), random.Int64N(12)))
 	})

@@ -111,8 +111,17 @@ func (w *Set) enter(l *runningTotal, from, to int, now int64) {
 
 // foldKeepingTimes sums up a range of the view, and returns the groups of its rows. A group that has had an emission keeps the time
 // of that emission even if an earlier row comes, because a table downstream ignores a version whose time has gone back.
+// With TIMESTAMP AT END, that time follows the latest row. The time is saved, so it also stays when a change removes the clause.
 func (w *Set) foldKeepingTimes(l *runningTotal, from, to int) []int32 {
 	groups := l.number(&w.view, from, to)
+	if w.plan.TimestampAtEnd {
+		l.foldInto(groups, &w.view, from, to)
+		for _, group := range groups {
+			record := l.record(int(group))
+			record[lowWord] = record[highWord]
+		}
+		return groups
+	}
 	w.keptTimes = w.keptTimes[:0]
 	for i := 0; !w.endless && i < len(groups); i++ {
 		group := int(groups[i])

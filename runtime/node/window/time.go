@@ -135,6 +135,9 @@ func (w *Set) Earliest() int64 {
 	if w.endless {
 		return math.MaxInt64 // a result is dated at its emission
 	}
+	if w.plan.TimestampAtEnd && w.plan.Emit == nil && w.Closed != watermark.None {
+		return clock.Sub(w.firstEnd(), 1)
+	}
 	if w.plan.Gap > 0 {
 		low := clock.Sub(w.Closed, w.plan.Gap)
 		if w.rows == 0 && w.Closed == watermark.None {
@@ -159,6 +162,20 @@ func (w *Set) Earliest() int64 {
 		low = min(low, state.lowest())
 	}
 	return low
+}
+
+// firstEnd returns the earliest end of a window that may still emit, whether that window has rows yet or not.
+func (w *Set) firstEnd() (end int64) {
+	if w.plan.Gap > 0 {
+		oldest := clock.Sub(w.Closed, w.plan.Gap-1) // the earliest row that is not late
+		end = w.end(oldest, oldest)
+	} else {
+		end = w.EndAfter(w.Closed)
+	}
+	if due, pending := w.due.Next(); pending {
+		return min(end, due)
+	}
+	return end
 }
 
 // Source returns the time from which a source may resume, by the hash of its name.
