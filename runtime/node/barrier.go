@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"slices"
 	"sync"
 	"time"
@@ -53,13 +54,13 @@ func (b *barrier) send() {
 }
 
 // passBarriers sends on the barriers that have no more rows in front of them.
-func (t *Task) passBarriers() {
+func (t *Task) passBarriers(ctx context.Context) {
 	list := &t.barriers
 	list.mu.Lock()
 	list.visiting, list.entering = append(list.visiting, list.entering...), nil
 	list.mu.Unlock()
 	list.visiting = slices.DeleteFunc(list.visiting, func(b *barrier) bool {
-		if !b.advance(t) {
+		if !b.advance(ctx, t) {
 			return false
 		}
 		if b.hops, b.stage = b.hops[1:], 0; len(b.hops) == 0 {
@@ -82,14 +83,20 @@ var stages = [...]func(*barrier, *Task){
 // hastyStages are those of a barrier that pauses sources. Behind a long flush it would come when the memory is full.
 const hastyStages = 2
 
+// inputStages are those behind which the task has processed the rows in front of the barrier.
+const inputStages = 4
+
 // advance reports whether the barrier has passed all stages of a task.
-func (b *barrier) advance(t *Task) bool {
+func (b *barrier) advance(ctx context.Context, t *Task) bool {
 	for {
 		if b.fences = slices.DeleteFunc(b.fences, func(passed func() bool) bool { return passed() }); len(b.fences) > 0 {
 			return false
 		}
 		if b.stage == len(stages) || b.stage == hastyStages && b.Side != nil && b.Side.Pause != nil {
 			return true
+		}
+		if b.stage == inputStages && t.env.Replayed {
+			b.completeTable(ctx, t)
 		}
 		stages[b.stage](b, t)
 		b.stage++

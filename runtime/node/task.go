@@ -480,7 +480,7 @@ func (t *Task) wake(ctx context.Context) {
 	for out := range t.buffered() {
 		out.flushDue(ctx)
 	}
-	t.passBarriers()
+	t.passBarriers(ctx)
 }
 
 func (t *Task) tick(ctx context.Context) {

@@ -63,7 +63,7 @@ func Link(tasks []*Task) {
 			continue
 		}
 		link := func(side int) {
-			kept, found := &t.upstream[side], t.findUpstream(publishers, t.inputsOf(side), t.followed[side])
+			kept, found := &t.upstream[side], t.findUpstream(publishers, side)
 			for _, h := range found.hops {
 				asked[h.task] |= t.needs
 				counted[h.task] = counted[h.task] || h.task != t && t.needs&operator.NeedsPositions != 0
@@ -128,7 +128,10 @@ func (t *Task) inputsOf(side int) []*input {
 	return t.inputs[firstRight:]
 }
 
-func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task, own []*input, followed Followed) *upstream {
+func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task, side int) *upstream {
+	own, followed := t.inputsOf(side), t.followed[side]
+	// A replay gives a LATEST join its table as of the end of the files, even if a total lies between.
+	throughTotals := t.env.Replayed && side == operator.Right && t.work.Shortcuts().RightIsTable
 	found, leading := newUpstream(), map[*Task][]*relay.Relay{}
 	found.Undated, found.Redated = true, followed.Redated
 	var visit func(at *Task)
@@ -136,7 +139,7 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task, own []*input, f
 		inputs := at.inputsOf(operator.Left)
 		if at == t {
 			inputs = own
-		} else if at.redates {
+		} else if at.redates && !throughTotals {
 			inputs = nil
 		}
 		for _, in := range inputs {

@@ -158,6 +158,45 @@ func TestLatestWaitsForATableThatIsMadeAtTheEnd(t *testing.T) {
 	require.Equal(t, []string{pair(1, 5)}, newJoined(t, steps).run(pieces(atSeconds(1), 1, nil), pieces(atSeconds(2, 3), 1, nil)))
 }
 
+func TestLatestGetsTheLastVersionOfATotal(t *testing.T) {
+	total := func(from, extent, into string) string {
+		return fmt.Sprintf("CREATE WINDOW PROCESSOR %[3]s FROM %[1]s WIDTH %[2]s GROUP BY k EMIT EACH 1m INTO %[3]s SET id = sum(id);", from, extent, into)
+	}
+	join := strings.Replace(pairsOf("LATEST"), "WITH others", "WITH sums", 1)
+	for _, steps := range []string{
+		total("others", "ALL", "sums"),
+		total("others", "DAY", "sums"),
+		total("others", "ALL LATEST BY id", "sums"),
+		total("others", "ALL", "parts") + total("parts", "ALL LATEST BY k", "sums"),
+		"CREATE JOIN known FROM others WITH events ON k = right.k MATCH LATEST ON MISSING DROP INTO known;" + total("known", "ALL", "sums"),
+	} {
+		for _, size := range []int{1, 10} {
+			got := newJoined(t, steps+join).run(pieces(atSeconds(1, 301), size, nil), pieces(atSeconds(2, 100, 300), size, nil))
+			require.Equal(t, []string{pair(1, 402), pair(301, 402)}, got, "%s in pieces of %d", steps, size)
+		}
+	}
+
+	j, shown := newJoined(t, total("others", "ALL", "sums")+join), []string(nil)
+	j.run(pieces(atSeconds(4), 1, func() { shown = j.sorted() }), pieces(atSeconds(2, 3), 1, nil))
+	require.Equal(t, []string{pair(4, 5)}, shown, "the rows of a pipe do not wait for its end")
+}
+
+func TestAsofGetsTheLastFinishedWindow(t *testing.T) {
+	for extent, partners := range map[string][3]int{
+		"WIDTH 1m ALIGNED":                               {60, 70, 70},
+		"WIDTH 1m ALIGNED TIMESTAMP AT END":              {-1, 60, 70},
+		"WIDTH 1m ALIGNED LATENESS ALL TIMESTAMP AT END": {-1, 60, 70},
+		"WIDTH 1m ALIGNED EMIT EACH 1h TIMESTAMP AT END": {-1, 60, 70},
+		"GAP 30s TIMESTAMP AT END":                       {-1, 10, 120},
+	} {
+		steps := "CREATE WINDOW PROCESSOR w FROM others " + extent + " INTO sums SET k = 0, id = sum(id);" + strings.Replace(pairsOf("ASOF"), "WITH others", "WITH sums", 1)
+		for _, size := range []int{1, 10} {
+			got := newJoined(t, steps).run(pieces(atSeconds(30, 90, 120), size, nil), pieces(atSeconds(10, 50, 70), size, nil))
+			require.ElementsMatch(t, []string{pair(30, partners[0]), pair(90, partners[1]), pair(120, partners[2])}, got, "%s in pieces of %d", extent, size)
+		}
+	}
+}
+
 func TestRowsOfAPipeAreJoinedBeforeItIsWaitedFor(t *testing.T) {
 	var j *joined
 	var shown []int
