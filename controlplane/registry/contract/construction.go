@@ -155,8 +155,7 @@ func (r *resolver) exceptions(path string, except []string, input *typing.Shape)
 	return left
 }
 
-// inheritField pairs an input column with its output column; they must have the identical type
-// and nullability.
+// inheritField pairs an input column with its output column. They must have the identical type, and the output must take every null of the input.
 func (r *resolver) inheritField(path, name string, leak bool, s *site) (Step, bool) {
 	from, known := s.input.Find(name)
 	if !known {
@@ -178,14 +177,12 @@ func (r *resolver) inheritField(path, name string, leak bool, s *site) (Step, bo
 		r.report.Add(path, &failure.InheritMismatch{
 			Name: name, Reason: "it is " + typing.TypeText(source.Type) + " in the input and " + typing.TypeText(target.Type) + " in the output",
 		})
-	case source.Nullable != target.Nullable:
-		side := "input"
-		if target.Nullable {
-			side = "output"
-		}
-		r.report.Add(path, &failure.InheritMismatch{Name: name, Reason: "it is OPTIONAL in the " + side + " only"})
+	case source.Nullable && !target.Nullable:
+		r.report.Add(path, &failure.InheritMismatch{Name: name, Reason: "it is OPTIONAL in the input only"})
 	case source.Sensitive && !leak && (s.external || !target.Sensitive):
 		r.report.Add(path, &failure.SensitiveLeak{Target: "field '" + name + "'"})
+	case source.Nullable != target.Nullable && r.report.Upgrading:
+		r.report.Add(path, &failure.ReleasePending{Feature: "INHERIT of the required field '" + name + "' into an OPTIONAL field"})
 	}
 	return Step{Output: to, Input: from, Target: "output." + name}, true
 }

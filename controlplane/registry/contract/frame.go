@@ -48,6 +48,11 @@ func (f *frame) environment(c *clause.Clause, library typing.Library) *typing.En
 			env.Scopes[scope] = view
 		}
 	}
+	if bare := c.Reads(model.ScopeBare); bare == clause.Working || bare == clause.Finished {
+		env.Fallbacks = []model.Scope{model.ScopeInput}
+	} else if c.Reads(model.ScopeBranch) == clause.Built {
+		env.Fallbacks = []model.Scope{model.ScopeOutput, model.ScopeInput}
+	}
 	if c.Reads(model.ScopeRelayState) == clause.State {
 		env.States = f.states
 	}

@@ -29,6 +29,8 @@ type Environment struct {
 	Clause *clause.Clause
 	// Scopes are the readable scopes but relay_state; a missing one is not available.
 	Scopes map[model.Scope]View
+	// Fallbacks are the scopes that a bare name reads, in this order, if its own scope has no value for it.
+	Fallbacks []model.Scope
 	// States are the relays that the scope relay_state reads; nil where it is not available.
 	States map[string]View
 	// Aggregates, when present, lets window aggregates and array literals stand in the expression;
@@ -206,6 +208,11 @@ func (v *visitor) VisitFieldReference(e *model.FieldReference) Expression {
 		return nil
 	}
 	column, outcome := view.read(e.Field)
+	if outcome != found && e.Scope == model.ScopeBare {
+		if other := v.fallback(e.Field); other != nil {
+			return other
+		}
+	}
 	switch outcome {
 	case found:
 		return column
@@ -215,6 +222,25 @@ func (v *visitor) VisitFieldReference(e *model.FieldReference) Expression {
 		v.report.Add(v.path, unknownField(e.Field, "input."+e.Field, nil))
 	case unknown:
 		v.report.Add(v.path, v.unknown(e, view))
+	}
+	return nil
+}
+
+// fallback returns the column of a bare name in the first of the fallbacks that has the field; nil if none has.
+func (v *visitor) fallback(name string) *Column {
+	for _, scope := range v.env.Fallbacks {
+		view, readable := v.env.Scopes[scope]
+		if !readable {
+			continue
+		}
+		column, outcome := view.read(name)
+		if outcome != found {
+			continue
+		}
+		if v.report.Upgrading {
+			v.report.Add(v.path, &failure.ReleasePending{Feature: "'" + name + "' in place of '" + column.Path + "'"})
+		}
+		return column
 	}
 	return nil
 }
