@@ -117,7 +117,7 @@ func TestWarningsOfStepsThatTakeVersionsForRows(t *testing.T) {
 			"ON CORRELATION TIMEOUT DROP, DROP TO pairs SET n = right.n": "every version takes a partner",
 	} {
 		text := "CREATE CLIENT db TYPE POSTGRES CONFIG {'addr' = 'postgres://h/d'}; CREATE RELAY rows (k STRING, n I64);" +
-			"CREATE WINDOW PROCESSOR w FROM rows WIDTH DAY GROUP BY k EMIT EACH 1s " +
+			"CREATE WINDOW PROCESSOR w FROM rows WIDTH DAY GROUP BY k EMIT EACH 1s TIMESTAMP AT END " +
 			"INTO totals SET day = window_start(), n = sum(n), version = window_version(), closed = window_closed();" + step + ";"
 		checker := check.New(check.Options{})
 		require.Empty(t, checker.Script(text, unwatched), step)
@@ -275,4 +275,13 @@ func FuzzScript(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestWarningOfAnUnsetFieldThatHidesTheInput(t *testing.T) {
+	for fields, want := range map[string]string{"y I64": "valid", "y I64, x I64 OPTIONAL": "input.x reads the field of the input"} {
+		text := "CREATE RELAY a (x I64); CREATE RELAY b (" + fields + "); CREATE JUNCTION j FROM a TO b SET y = x + 1 WHERE x > y;"
+		checker := check.New(check.Options{})
+		require.Equal(t, "valid\n", describe(text, checker.Script(text, unwatched)))
+		require.Contains(t, describe(text, checker.Warnings()), want)
+	}
 }

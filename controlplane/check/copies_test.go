@@ -19,6 +19,7 @@ CREATE INGESTOR products FROM ENDPOINT '/p' DECODE JSON (id I64) INTO products;`
 		join   = "CREATE JOIN j FROM orders WITH customers WHERE number > 0 ON customer = right.number MATCH %s INTO joined INHERIT ALL %s;"
 		lookup = "CREATE JOIN j FROM orders WITH POSTGRES db TABLE c KEY {'id' = %s} DECODE JSON (n I64) ON MISSING DROP INTO joined INHERIT ALL;"
 		total  = "CREATE WINDOW PROCESSOR w FROM joined WIDTH ALL LATEST BY id %s EMIT EACH 1s INTO totals SET n = count(*);"
+		sums   = "CREATE WINDOW PROCESSOR w FROM joined WIDTH ALL GROUP BY %s EMIT EACH 1s INTO totals SET n = count(*);"
 		sink   = "CREATE EMITTER e FROM %s TO POSTGRES db INSERT TO TABLE t ON CONFLICT ('id') DO UPDATE %s;"
 
 		deletes, swallows = "DELETE WHEN gone", "join 'j' leaves out a delete or an update"
@@ -29,6 +30,8 @@ CREATE INGESTOR products FROM ENDPOINT '/p' DECODE JSON (id I64) INTO products;`
 		{f(join, "ASOF ON MISSING NULL", "") + f(total, deletes), "valid"},
 		{f(join, "ASOF ON MISSING NULL", "WHERE customer > 1") + f(total, deletes), "a WHERE of join 'j' reads 'customer'"},
 		{f(join, "LATEST ON MISSING NULL", "") + f(total, deletes), "join 'j' does not revise its results"},
+		{f(join, "LATEST ON MISSING DROP", "SET region = right.region") + f(sums, "region"), "a row stays in its group when its partner changes"},
+		{f(join, "LATEST ON MISSING DROP", "SET region = right.region") + f(sums, "customer"), "valid"},
 		{f(lookup, "customer") + f(total, ""), swallows},
 		{f(lookup, "id") + f(total, deletes), swallows},
 		{f(lookup, "id") + f(total, ""), "valid"},

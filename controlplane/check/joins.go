@@ -20,6 +20,8 @@ func joinWarnings(graph *registry.Graph, m model.Model) []error {
 			t := table{graph: graph, key: m.Latest.Keys, deletes: m.Latest.Delete != nil, totalled: true, place: "latest", seen: map[model.Key]bool{}}
 			t.tested(m.ModelKey(), predicates(m, ""))
 			warnings = append(warnings, t.judge(m.Inputs)...)
+		} else if m.All && m.Emit != nil {
+			warnings = append(warnings, staleGroups(graph, m)...)
 		}
 	case *model.Join:
 		warnings = append(warnings, undatedSources(graph, m)...)
@@ -95,14 +97,37 @@ func joinedTable(graph *registry.Graph, m *model.Join) []error {
 		window, aggregates := found.(*model.WindowProcessor)
 		if aggregates && window.Emit != nil {
 			return []error{&failure.IncompleteTable{
-				Reason: "MATCH LATEST does not wait for the next emission of window processor '" + step.Name + "', so a left row may get an earlier total or none",
-				Advice: "join with final results where they must be exact; for files, leave EMIT EACH out", Place: failure.AtPath("right"),
+				Reason: "on a server, MATCH LATEST does not wait for the next emission of window processor '" + step.Name + "', so a left row may get an earlier total or none",
+				Advice: "join with final results where they must be exact", Place: failure.AtPath("right"),
 			}}
 		}
 		if graph.JoinsSides(step) {
 			return []error{&failure.IncompleteTable{
 				Reason: "MATCH LATEST does not wait for the rows that wait in join '" + step.Name + "'",
 				Advice: "chain the joins on their left sides, so that each has a table of its own", Place: failure.AtPath("right"),
+			}}
+		}
+	}
+	return nil
+}
+
+// staleGroups warns of a running total whose groups come from the table of MATCH LATEST. Fields are followed by their names alone.
+func staleGroups(graph *registry.Graph, m *model.WindowProcessor) []error {
+	groups := func(route model.Route) bool {
+		return slices.ContainsFunc(route.Construction.Set, func(a model.Assignment) bool {
+			return slices.Contains(m.Groups, a.Target) && len(fieldsOf(a.Value, model.ScopeRight)) > 0
+		})
+	}
+	for _, step := range leftUpstream(graph, m.ModelKey()) {
+		found, _ := graph.Find(step)
+		join, is := found.(*model.Join)
+		if !is {
+			continue
+		}
+		if _, latest := join.Match.(*model.MatchLatest); latest && slices.ContainsFunc(join.Routes, groups) {
+			return []error{&failure.IncompleteTable{
+				Reason: "join '" + step.Name + "' does not revise its results, so a row stays in its group when its partner changes",
+				Advice: "group by the key of the join, or write MATCH ASOF if a row belongs to the group of its own time", Place: failure.AtPath("groups"),
 			}}
 		}
 	}

@@ -53,7 +53,7 @@ func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 	if whole, exists := graph.Find(m.ModelKey()); exists && (create.Short != nil || create.OpenMode || contract.MayLack(m)) {
 		m = whole
 	}
-	all := slices.Concat(unsetFields(graph, m), versionWarnings(graph, m), joinWarnings(graph, m))
+	all := slices.Concat(unsetFields(graph, m), versionWarnings(graph, m), joinWarnings(graph, m), timestampWarnings(graph, m))
 	switch m := m.(type) {
 	case *model.Client:
 		if !registry.HasMask(m) {
