@@ -13,6 +13,7 @@ import (
 
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
+	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/statement"
 )
@@ -94,4 +95,14 @@ func TestAFailoverIsStaleOnceItsPremisesHaveChanged(t *testing.T) {
 	require.True(t, staleAfter(2, func() {}))
 	// Busy neighbours must not hold a failover up.
 	require.False(t, staleAfter(1, func() { commit(&record.DomainCreation{Name: "other"}) }))
+}
+
+func TestNothingNewerIsPermittedBeforeTheRaise(t *testing.T) {
+	l := prepared(t)
+	newer := admit("", &statement.CreateModel{Model: &model.WindowProcessor{TimestampAtEnd: true}})
+	require.NoError(t, l.machine.View().Permits(&record.FinishRewind{}))
+	require.NoError(t, l.machine.View().Permits(&record.RaiseRelease{}))
+	require.ErrorIs(t, l.machine.View().Permits(newer), failure.CodeReleasePending)
+	l.ok(&record.RaiseRelease{Release: ReleaseOfBuild})
+	require.NoError(t, l.machine.View().Permits(newer))
 }

@@ -1116,7 +1116,12 @@ var Files = map[Setting]bool{
 }
 
 // Unreleased has the names of settings that the last release lacks, and name=value for such values of a choice.
-var Unreleased = map[Setting]bool{}
+var Unreleased = map[Setting]bool{
+	{model.ClientTypePostgres, "session_replication_role"}:         true,
+	{model.ClientTypePostgres, "session_replication_role=origin"}:  true,
+	{model.ClientTypePostgres, "session_replication_role=replica"}: true,
+	{model.ClientTypeMysql, "foreign_key_checks"}:                  true,
+}
 
 // Credentials has the settings that may hold secrets.
 var Credentials = map[Setting]bool{

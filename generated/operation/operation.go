@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "902758a969471ffafb1075113be59ad33ef87b42e1946d1af32ff960dcbc3d13"
+const Fingerprint = "903beae33ae67d6d6a47298833845477504256cfccadb35d2563d7cbb43938e1"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "41e273eb26d0eabe31779ea97c5b2d915d49ed11e19ce64adf4f1286c5d283af"

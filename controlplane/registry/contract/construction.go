@@ -181,8 +181,8 @@ func (r *resolver) inheritField(path, name string, leak bool, s *site) (Step, bo
 		r.report.Add(path, &failure.InheritMismatch{Name: name, Reason: "it is OPTIONAL in the input only"})
 	case source.Sensitive && !leak && (s.external || !target.Sensitive):
 		r.report.Add(path, &failure.SensitiveLeak{Target: "field '" + name + "'"})
-	case source.Nullable != target.Nullable && r.report.Upgrading:
-		r.report.Add(path, &failure.ReleasePending{Feature: "INHERIT of the required field '" + name + "' into an OPTIONAL field"})
+	case source.Nullable != target.Nullable:
+		r.released(path, "INHERIT of the required field '"+name+"' into an OPTIONAL field")
 	}
 	return Step{Output: to, Input: from, Target: "output." + name}, true
 }

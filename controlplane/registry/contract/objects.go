@@ -24,6 +24,9 @@ func (r *resolver) location(path string, storage model.ObjectStorage, text strin
 
 // files checks FROM FILES. The marks that other patterns have are refused, because they would silently match nothing.
 func (r *resolver) files(m *model.FileSource) {
+	if m.SkipsChanged {
+		r.released("source.skips_changed", "ON CHANGE SKIP")
+	}
 	r.location("source.location", m.Storage, m.Location)
 	if m.Every != nil {
 		r.positive("source.every", "EVERY", m.Every.Nanoseconds)

@@ -154,8 +154,8 @@ func (r *resolver) conflict(clause string, m *model.Conflict, values []model.Col
 	case !m.Update || outside:
 	case m.Delete == nil:
 		r.report.Add("sink.conflict", &failure.MissingColumn{Clause: "DO UPDATE", Requirement: "a column of VALUES outside of the target"})
-	case r.report.Upgrading:
-		r.report.Add("sink.conflict", &failure.ReleasePending{Feature: "OR DELETE for a table that has only its key"})
+	default:
+		r.released("sink.conflict", "OR DELETE for a table that has only its key")
 	}
 }
 

@@ -146,7 +146,11 @@ func (r *resolver) latest(m *model.WindowProcessor, f *frame) *Latest {
 
 // timestampAtEnd checks that the windows have an end which the watermark passes.
 func (r *resolver) timestampAtEnd(m *model.WindowProcessor) {
-	if m.TimestampAtEnd && m.Alignment == nil && m.Session == nil {
+	if !m.TimestampAtEnd {
+		return
+	}
+	r.released("timestamp_at_end", "TIMESTAMP AT END")
+	if m.Alignment == nil && m.Session == nil {
 		r.report.Add("timestamp_at_end", &failure.MisplacedClause{Clause: "TIMESTAMP AT END", Requirement: "needs ALIGNED windows, a calendar window or sessions"})
 	}
 }
