@@ -104,6 +104,10 @@ func (b statements) VisitRewindIngestor(tree nspl.IRewindIngestorContext) statem
 	return result
 }
 
+func (statements) VisitResetDropped(nspl.IResetDroppedContext) statement.Statement {
+	return &statement.ResetDropped{}
+}
+
 func (b statements) VisitLookup(tree nspl.ILookupContext) statement.Statement {
 	return &statement.Lookup{
 		HashMap: b.build.folded("hash_map", tree.HashMapRef()), Key: b.build.literalValue("key", tree.LiteralValue()),

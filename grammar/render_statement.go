@@ -135,6 +135,9 @@ func (renderer) VisitRewindIngestor(s *statement.RewindIngestor) string {
 	return "REWIND INGESTOR " + s.Name + " TO " + quote(s.To.Text)
 }
 
+// VisitResetDropped renders RESET DROPPED ROWS.
+func (renderer) VisitResetDropped(s *statement.ResetDropped) string { return s.Form() }
+
 // VisitResetState renders RESET WASM PROCESSOR.
 func (r renderer) VisitResetState(s *statement.ResetState) string {
 	return "RESET WASM PROCESSOR " + s.Processor + " STATE" + prefixed(" IN DOMAIN ", s.Domain) +

@@ -205,6 +205,7 @@ func (effects) VisitShowCreateDomain(*statement.ShowCreateDomain) error   { retu
 func (effects) VisitShowGraph(*statement.ShowGraph) error                 { return nil }
 func (effects) VisitShowTraffic(*statement.ShowTraffic) error             { return nil }
 func (effects) VisitShowErrors(*statement.ShowErrors) error               { return nil }
+func (effects) VisitResetDropped(*statement.ResetDropped) error           { return nil }
 func (effects) VisitShowUDFs(*statement.ShowUDFs) error                   { return nil }
 func (effects) VisitShowTransactions(*statement.ShowTransactions) error   { return nil }
 func (effects) VisitDescribeDomain(*statement.DescribeDomain) error       { return nil }

@@ -53,6 +53,8 @@ type Config struct {
 	Retained func(ctx context.Context, domain string) func(model.Key) int
 	// Unready tells why each step of a domain has no working connection. Default: no reason is known.
 	Unready func(ctx context.Context, domain string) func(model.Key) error
+	// ResetDropped makes all nodes forget the dropped rows of a domain, and returns the lines of the answer. Default: no node counts any.
+	ResetDropped func(ctx context.Context, domain string) []string
 	// Writable fails while the store takes no changes. New commands are refused with its error; admitted
 	// ones go on. Default: never.
 	Writable func() error
@@ -82,6 +84,9 @@ func (c *Config) prepare() {
 	}
 	if c.Writable == nil {
 		c.Writable = func() error { return nil }
+	}
+	if c.ResetDropped == nil {
+		c.ResetDropped = func(context.Context, string) []string { return nil }
 	}
 	if c.members == nil {
 		c.members = c.Cluster.Members

@@ -55,6 +55,11 @@ func (i immediate) VisitShowErrors(s *statement.ShowErrors) answer {
 	return documented(traffic.Errors(i.domain, i.server.answers(i.ctx, i.domain, message.TopicErrors)), s.Format, inspect.ErrorTable)
 }
 
+// ResetDropped is command.Config.ResetDropped.
+func (s *Server) ResetDropped(ctx context.Context, domain string) []string {
+	return traffic.ResetLines(s.answers(ctx, domain, message.TopicResetDropped))
+}
+
 // answerPatience is how long a node may take before it counts as silent. The figures of the others age meanwhile.
 const answerPatience = time.Second
 

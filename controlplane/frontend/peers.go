@@ -100,8 +100,15 @@ func (s *Server) ask(ctx context.Context, subject message.Subject) []inspect.Rea
 	return slices.DeleteFunc(readings, func(r inspect.Reading) bool { return r.Readings == nil })
 }
 
-func (s *Server) answerReadings(ctx context.Context, _ interconnect.Peer, subject *message.Subject) (*message.Readings, error) {
-	return s.readings(ctx, *subject)
+func (s *Server) answerReadings(ctx context.Context, from interconnect.Peer, subject *message.Subject) (*message.Readings, error) {
+	answer, err := s.readings(ctx, *subject)
+	if err == nil && !from.SameBuild { // A node of release 4 would refuse the answer.
+		answer.Dropped = nil
+		for i := range answer.Nodes {
+			answer.Nodes[i].Lag, answer.Nodes[i].Facts = nil, nil
+		}
+	}
+	return answer, err
 }
 
 // readings returns what this node knows of a subject.
@@ -110,9 +117,14 @@ func (s *Server) readings(ctx context.Context, subject message.Subject) (answer 
 		return s.troubles(subject.Topic), nil
 	}
 	answer = &message.Readings{Topic: subject.Topic}
+	if subject.Topic == message.TopicTraffic {
+		answer.Dropped = s.Host.Drops().Of(subject.Domain)
+	}
 	switch local := s.Host.Domain(subject.Domain); {
 	case subject.Topic == message.TopicErrors:
 		answer.Errors = s.Host.Errors(subject.Domain)
+	case subject.Topic == message.TopicResetDropped:
+		answer.Dropped = s.Host.Drops().Reset(subject.Domain)
 	case local == nil:
 	case subject.Topic == message.TopicTraffic:
 		answer.Nodes, answer.Branches = local.Snapshot().Traffic()
@@ -138,8 +150,8 @@ func (s *Server) troubles(topic message.Topic) *message.Readings {
 	for _, d := range s.Commands.View().Domains() {
 		if local := s.Host.Domain(d.Record.Name); local != nil {
 			all.Waits = append(all.Waits, local.Snapshot().Waits()...)
-			all.Troubles = append(all.Troubles, s.Host.Troubles(d.Record.Name)...)
 		}
+		all.Troubles = append(all.Troubles, s.Host.Troubles(d.Record.Name)...)
 	}
 	return all
 }

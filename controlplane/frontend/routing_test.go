@@ -207,6 +207,7 @@ var routes = []struct {
 	{"SHOW ERRORS;", statement.ClassRead, "", ""},
 	{"SHOW TEXT;", statement.ClassRead, "", ""},
 	{"ALTER DOMAIN SET TEXT '';", statement.ClassAdmin, failure.CodeTextNotKept, failure.CodeNotQueueable},
+	{"RESET DROPPED ROWS;", statement.ClassAdmin, "", failure.CodeNotQueueable},
 	{"SHOW MODELS;", statement.ClassRead, "", failure.CodeNotQueueable},
 	{"SHOW CREATE DOMAIN d;", statement.ClassRead, "", ""},
 	{"SHOW TRANSACTIONS;", statement.ClassRead, "", ""},

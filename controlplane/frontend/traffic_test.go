@@ -165,3 +165,28 @@ CREATE EMITTER posted FROM r TO HTTP web PATH '/' ENCODE JSON; COMMIT;`)
 	require.Contains(t, must(t, admin, "SHOW GRAPH;").Document, `"address":"http://127.0.0.1:1"`)
 	require.NotContains(t, must(t, ann, "SHOW GRAPH;").Document, "127.0.0.1")
 }
+
+func TestWhichFailedRowsCountAsDropped(t *testing.T) {
+	const fails = "SET n = 1 / (input.n - 100) FLUSH IMMEDIATE ON MESSAGE ERROR "
+	for rest, want := range map[string]uint64{
+		fails + "LOG":                                      2,
+		fails + "IGNORE":                                   2,
+		fails + "SEND TO dead SET n = input.n":             0,
+		fails + "SEND TO dead SET n = 1 / (input.n - 100)": 2,
+		"INHERIT ALL WHERE input.n < 100 FLUSH IMMEDIATE":  0,
+	} {
+		t.Run(rest, func(t *testing.T) {
+			t.Parallel()
+			server, c := withLine(t, "CREATE RELAY dead SCHEMA s UNBRANCHED;", "CREATE JUNCTION last FROM b UNBRANCHED TO c "+rest+";")
+			require.NoError(t, submit(t, producerOf(t, c, "entry"), `[{"n":1},{"n":2},{"n":1}]`).Wait(t.Context()))
+			must(t, c, "STOP;")
+			var rows uint64
+			for _, dropped := range decoded[document.Traffic](t, must(t, c, "SHOW TRAFFIC;")).Dropped {
+				rows += dropped.Rows
+			}
+			require.Equal(t, want, rows)
+			must(t, c, "DROP DOMAIN d;")
+			require.Empty(t, server.Host.Drops().Of("d"))
+		})
+	}
+}

@@ -36,6 +36,7 @@ func (d *description) ingestor(m *model.Ingestor) {
 	d.connection(local)
 	d.transport(use, m.Source)
 	d.assignment(use, m.Source, local.Assignment)
+	d.lag(local.Lag)
 	var warnings []string
 	for _, warning := range failure.Project(errors.Join(check.PaceWarnings(d.subject.Graph, m)...)) {
 		warnings = append(warnings, warning.Message, warning.Hint)
@@ -44,6 +45,21 @@ func (d *description) ingestor(m *model.Ingestor) {
 		d.line("mode warning", strings.Join(warnings, "; "))
 	}
 	d.metrics(local)
+}
+
+// lag has the unit in the name of the line, so that programs read a plain number.
+func (d *description) lag(lag *runtime.Lag) {
+	if lag == nil {
+		return
+	}
+	d.line("lag "+strings.ToLower(lag.Unit.String()), lag.Amount)
+	for _, p := range lag.Partitions {
+		name := fmt.Sprintf("lag of partition %d", p.Partition)
+		if p.Topic != "" {
+			name += " in " + p.Topic
+		}
+		d.line(name, p.Records)
+	}
 }
 
 func timestamp(t model.Timestamp) string {

@@ -80,16 +80,20 @@ func GraphTable(g *document.Graph) wire.Result {
 func kindWord(key document.Key) string { return strings.ReplaceAll(key.Kind, " ", "_") }
 
 // TrafficTable is SHOW TRAFFIC for people: each step with its counters, and how it has spent about the last second.
-// A relay has a row only while it holds something up.
+// A relay has a row only while it holds something up, or has dropped rows.
 func TrafficTable(d *document.Traffic) wire.Result {
 	notes := map[document.Key][]string{}
 	for _, cause := range d.Causes {
 		notes[cause.Part] = append(notes[cause.Part], cause.Text)
 	}
+	dropped := map[document.Key]uint64{}
+	for _, of := range d.Dropped {
+		dropped[of.Part] = of.Rows
+	}
 	t := newTable("kind", "name", "in U64", "out U64", "errors U64", "queue", "retained U64", "time", "note")
 	for _, p := range d.Parts {
 		note := notes[p.Key]
-		if p.Key == diagram.Relay(p.Name) && note == nil {
+		if p.Key == diagram.Relay(p.Name) && note == nil && dropped[p.Key] == 0 {
 			continue
 		}
 		if len(p.Silent) > 0 {
@@ -102,6 +106,12 @@ func TrafficTable(d *document.Traffic) wire.Result {
 			note = append(note, fmt.Sprintf("its source waits for acknowledgements %.0f %% of the time", 100*p.Awaiting))
 		}
 		note = append(note, joinNotes(&p)...)
+		if p.Lag != nil && p.Lag.Amount > 0 {
+			note = append(note, fmt.Sprintf("%d %s(s) behind its source", p.Lag.Amount, strings.TrimSuffix(string(p.Lag.Unit), "s")))
+		}
+		if rows := dropped[p.Key]; rows > 0 {
+			note = append(note, fmt.Sprintf("%d row(s) dropped", rows))
+		}
 		var in, out, failed, retained, queue string
 		if f := p.Figures; f != nil {
 			in, out, failed = fmt.Sprint(f.RowsIn), fmt.Sprint(f.RowsOut), fmt.Sprint(f.MessageErrors+f.GeneralErrors)

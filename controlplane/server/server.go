@@ -305,6 +305,7 @@ func (s *Server) assemble(password string) (err error) {
 	c.commands.Metrics, c.commands.Logger, c.commands.Archives = s.metrics, s.log, s.executeArchival
 	c.commands.Retained = func(ctx context.Context, domain string) func(model.Key) int { return s.frontend.Retained(ctx, domain) }
 	c.commands.Unready = func(ctx context.Context, domain string) func(model.Key) error { return s.frontend.Unready(ctx, domain) }
+	c.commands.ResetDropped = func(ctx context.Context, domain string) []string { return s.frontend.ResetDropped(ctx, domain) }
 	s.commands = command.New(adjusted(hooks.Commands, c.commands))
 
 	s.frontend = &frontend.Server{

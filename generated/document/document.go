@@ -77,6 +77,18 @@ const (
 	ReasonJoin Reason = "join"
 )
 
+// LagUnit: what the lag of a source counts.
+type LagUnit string
+
+const (
+	// LagUnitRecords: records of Kafka, JetStream or a Redis stream.
+	LagUnitRecords LagUnit = "records"
+	// LagUnitBytes: bytes of the WAL of PostgreSQL.
+	LagUnitBytes LagUnit = "bytes"
+	// LagUnitFiles: files.
+	LagUnitFiles LagUnit = "files"
+)
+
 // Role: what a node is to the consensus.
 type Role string
 
@@ -275,6 +287,18 @@ type Traffic struct {
 	Silent List[string] `json:"silent"`
 	// Absent: the nodes on which the domain could not be installed.
 	Absent List[Absence] `json:"absent"`
+	// Dropped: the parts that have dropped rows since RESET DROPPED ROWS, the highest count first.
+	Dropped List[DroppedRows] `json:"dropped,omitempty"`
+}
+
+// DroppedRows: the rows that a part has dropped on all nodes that answered.
+type DroppedRows struct {
+	// Part: the part, which may have left the graph since.
+	Part Key `json:"part"`
+	// Rows: rows that were lost, or that failed without reaching a dead letter.
+	Rows uint64 `json:"rows"`
+	// LastUnixMillis: the time of the last drop.
+	LastUnixMillis int64 `json:"last_unix_millis"`
 }
 
 // PartTraffic: what one part has done.
@@ -307,6 +331,27 @@ type PartTraffic struct {
 	Join *JoinTraffic `json:"join,omitempty"`
 	// Window: of a window processor that runs. Nodes of release 3 do not tell it.
 	Window *WindowTraffic `json:"window,omitempty"`
+	// Lag: of an ingestor. Absent while the lag is unknown.
+	Lag *Lag `json:"lag,omitempty"`
+	// Facts: the lines that the source of an ingestor adds to DESCRIBE, such as the snapshot and the
+	// retained WAL.
+	Facts List[SourceFact] `json:"facts,omitempty"`
+}
+
+// Lag: what the source has and the ingestor has not finished.
+type Lag struct {
+	// Amount: the count.
+	Amount uint64 `json:"amount"`
+	// Unit: what is counted.
+	Unit LagUnit `json:"unit"`
+}
+
+// SourceFact: a fact about a source, for people.
+type SourceFact struct {
+	// Name: the name of the line in DESCRIBE.
+	Name string `json:"name"`
+	// Text: the value.
+	Text string `json:"text"`
 }
 
 // WindowTraffic: how a window processor stands on all nodes that answered. Its times are those of

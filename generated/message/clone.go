@@ -628,6 +628,35 @@ func (v *NodeReading) Clone() *NodeReading {
 	c.Activity = v.Activity.Clone()
 	c.Join = v.Join.Clone()
 	c.Window = v.Window.Clone()
+	c.Lag = v.Lag.Clone()
+	c.Facts = append(v.Facts[:0:0], v.Facts...)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *LagReading) Clone() *LagReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *FactReading) Clone() *FactReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *DropReading) Clone() *DropReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -722,6 +751,7 @@ func (v *Readings) Clone() *Readings {
 		c.Errors[i] = *v.Errors[i].Clone()
 	}
 	c.Vitals = v.Vitals.Clone()
+	c.Dropped = append(v.Dropped[:0:0], v.Dropped...)
 	return &c
 }
 

@@ -988,6 +988,12 @@ func (v *NodeReading) WireSize() canonical.Size {
 	if v.Window != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 5))
 	}
+	if v.Lag != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
+	if len(v.Facts) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 7))
+	}
 	return size
 }
 
@@ -1006,6 +1012,9 @@ func (v *Readings) WireSize() canonical.Size {
 	}
 	if v.Vitals != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 8))
+	}
+	if len(v.Dropped) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 9))
 	}
 	return size
 }

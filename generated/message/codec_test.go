@@ -408,7 +408,16 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.EdgeReading(), canonical.SizeOf(3, 2), message.EdgeReadingToWire, message.EdgeReadingFromWire, (*message.EdgeReading).Equal, (*message.EdgeReading).Clone))
 	})
 	t.Run("NodeReading", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.NodeReading(), canonical.SizeOf(7, 5), message.NodeReadingToWire, message.NodeReadingFromWire, (*message.NodeReading).Equal, (*message.NodeReading).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.NodeReading(), canonical.SizeOf(7, 7), message.NodeReadingToWire, message.NodeReadingFromWire, (*message.NodeReading).Equal, (*message.NodeReading).Clone))
+	})
+	t.Run("LagReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.LagReading(), canonical.SizeOf(2, 0), message.LagReadingToWire, message.LagReadingFromWire, (*message.LagReading).Equal, (*message.LagReading).Clone))
+	})
+	t.Run("FactReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.FactReading(), canonical.SizeOf(0, 2), message.FactReadingToWire, message.FactReadingFromWire, (*message.FactReading).Equal, (*message.FactReading).Clone))
+	})
+	t.Run("DropReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.DropReading(), canonical.SizeOf(3, 1), message.DropReadingToWire, message.DropReadingFromWire, (*message.DropReading).Equal, (*message.DropReading).Clone))
 	})
 	t.Run("WindowReading", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.WindowReading(), canonical.SizeOf(5, 0), message.WindowReadingToWire, message.WindowReadingFromWire, (*message.WindowReading).Equal, (*message.WindowReading).Clone))

@@ -468,22 +468,26 @@ const (
 	TopicErrors
 	// Without a domain, the vitals beside the troubles.
 	TopicVitals
+	// The counts of dropped rows, which the node then forgets.
+	TopicResetDropped
 )
 
 // topicTotal is the number of values of Topic.
-const topicTotal = 4
+const topicTotal = 5
 
 var topicNames = [topicTotal]string{
 	"DESCRIPTION",
 	"TRAFFIC",
 	"ERRORS",
 	"VITALS",
+	"RESET_DROPPED",
 }
 var topicTexts = [topicTotal]string{
 	"DESCRIPTION",
 	"TRAFFIC",
 	"ERRORS",
 	"VITALS",
+	"RESET_DROPPED",
 }
 
 // Valid tells whether v is a declared value.
@@ -512,6 +516,64 @@ func ParseTopic(name string) (Topic, bool) {
 	for i, candidate := range topicNames {
 		if candidate == name {
 			return Topic(i), true
+		}
+	}
+	return 0, false
+}
+
+// LagUnit: What the lag of a source counts.
+type LagUnit uint8
+
+// Values of LagUnit.
+const (
+	// Records of a topic or stream.
+	LagUnitRecords LagUnit = iota
+	// Bytes of WAL.
+	LagUnitBytes
+	// Files.
+	LagUnitFiles
+)
+
+// lagUnitTotal is the number of values of LagUnit.
+const lagUnitTotal = 3
+
+var lagUnitNames = [lagUnitTotal]string{
+	"RECORDS",
+	"BYTES",
+	"FILES",
+}
+var lagUnitTexts = [lagUnitTotal]string{
+	"RECORDS",
+	"BYTES",
+	"FILES",
+}
+
+// Valid tells whether v is a declared value.
+func (v LagUnit) Valid() bool {
+	return int(v) < lagUnitTotal
+}
+
+// String gives the name in the spec.
+func (v LagUnit) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("LagUnit(%d)", uint8(v))
+	}
+	return lagUnitNames[v]
+}
+
+// Text gives the form that people read.
+func (v LagUnit) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("LagUnit(%d)", uint8(v))
+	}
+	return lagUnitTexts[v]
+}
+
+// ParseLagUnit finds a value by the name in the spec.
+func ParseLagUnit(name string) (LagUnit, bool) {
+	for i, candidate := range lagUnitNames {
+		if candidate == name {
+			return LagUnit(i), true
 		}
 	}
 	return 0, false

@@ -631,7 +631,38 @@ func (a *NodeReading) Equal(b *NodeReading) bool {
 		a.Late == b.Late &&
 		a.Skipped == b.Skipped &&
 		a.Join.Equal(b.Join) &&
-		a.Window.Equal(b.Window)
+		a.Window.Equal(b.Window) &&
+		a.Lag.Equal(b.Lag) &&
+		equalMessageFactReadingLists(a.Facts, b.Facts)
+}
+
+// Equal compares all fields deeply.
+func (a *LagReading) Equal(b *LagReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Unit == b.Unit &&
+		a.Amount == b.Amount
+}
+
+// Equal compares all fields deeply.
+func (a *FactReading) Equal(b *FactReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Subject == b.Subject &&
+		a.Text == b.Text
+}
+
+// Equal compares all fields deeply.
+func (a *DropReading) Equal(b *DropReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Kind == b.Kind &&
+		a.Name == b.Name &&
+		a.Rows == b.Rows &&
+		a.Last == b.Last
 }
 
 // Equal compares all fields deeply.
@@ -721,7 +752,8 @@ func (a *Readings) Equal(b *Readings) bool {
 		a.Topic == b.Topic &&
 		equalMessageBranchReadingLists(a.Branches, b.Branches) &&
 		equalMessageErrorReadingLists(a.Errors, b.Errors) &&
-		a.Vitals.Equal(b.Vitals)
+		a.Vitals.Equal(b.Vitals) &&
+		equalMessageDropReadingLists(a.Dropped, b.Dropped)
 }
 
 // Equal compares all fields deeply.
@@ -1406,6 +1438,15 @@ func equalMessageEdgeReadingLists(a, b []EdgeReading) bool {
 }
 
 //go:noinline
+func equalMessageFactReadingLists(a, b []FactReading) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
 func equalMessageNodeReadingLists(a, b []NodeReading) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
@@ -1452,6 +1493,15 @@ func equalMessageBranchReadingLists(a, b []BranchReading) bool {
 
 //go:noinline
 func equalMessageErrorReadingLists(a, b []ErrorReading) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageDropReadingLists(a, b []DropReading) bool {
 	same := len(a) == len(b)
 	for i := 0; same && i < len(a); i++ {
 		same = a[i].Equal(&b[i])

@@ -661,6 +661,38 @@ type NodeReading struct {
 	Join *JoinReading
 	// Window: For the topic TRAFFIC, of a window processor that runs on the node.
 	Window *WindowReading
+	// Lag: For the topic TRAFFIC, of an ingestor that knows its lag.
+	Lag *LagReading
+	// Facts: For the topic TRAFFIC, of an ingestor.
+	Facts []FactReading
+}
+
+// LagReading: How far a whole ingestor is behind its source.
+type LagReading struct {
+	// Unit: What is counted.
+	Unit LagUnit
+	// Amount: The count.
+	Amount uint64
+}
+
+// FactReading: A line that a source adds to DESCRIBE.
+type FactReading struct {
+	// Subject: The name of the line.
+	Subject string
+	// Text: The value.
+	Text string
+}
+
+// DropReading: The rows that a step has dropped on a cluster node since the last reset.
+type DropReading struct {
+	// Kind: The revision.NodeKind of the step.
+	Kind uint8
+	// Name: The step.
+	Name string
+	// Rows: The count.
+	Rows uint64
+	// Last: The time of the last drop in Unix nanoseconds.
+	Last int64
 }
 
 // WindowReading: How the partitions of a window processor stand on a cluster node.
@@ -771,6 +803,8 @@ type Readings struct {
 	Errors []ErrorReading
 	// Vitals: For VITALS.
 	Vitals *Vitals
+	// Dropped: For TRAFFIC and RESET_DROPPED.
+	Dropped []DropReading
 }
 
 // Notice: A runtime event for sessions.

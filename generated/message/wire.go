@@ -883,13 +883,13 @@ func BranchAnswerFromWire(d *canonical.Decoder, v *BranchAnswer) {
 // SubjectToWire fills the wire form of the record.
 func SubjectToWire(e *canonical.Encoder, v *Subject) {
 	e.Text("domain", 0, v.Domain)
-	e.Enum("topic", 0, uint8(v.Topic), 4)
+	e.Enum("topic", 0, uint8(v.Topic), 5)
 }
 
 // SubjectFromWire reads the wire form of the record.
 func SubjectFromWire(d *canonical.Decoder, v *Subject) {
 	v.Domain = d.Text("domain", 0)
-	v.Topic = Topic(d.Enum("topic", 0, 4))
+	v.Topic = Topic(d.Enum("topic", 0, 5))
 }
 
 // MovesToWire fills the wire form of the record.
@@ -1178,6 +1178,15 @@ func NodeReadingToWire(e *canonical.Encoder, v *NodeReading) {
 		WindowReadingToWire(e, v.Window)
 		e.Leave()
 	}
+	if v.Lag != nil && e.Enter("lag", 5, canonical.SizeOf(2, 0)) {
+		LagReadingToWire(e, v.Lag)
+		e.Leave()
+	}
+	if e.List("facts", 6, len(v.Facts), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			FactReadingToWire(e, &v.Facts[i])
+		}
+	}
 }
 
 // NodeReadingFromWire reads the wire form of the record.
@@ -1212,6 +1221,57 @@ func NodeReadingFromWire(d *canonical.Decoder, v *NodeReading) {
 		WindowReadingFromWire(d, v.Window)
 		d.Leave()
 	}
+	if d.Has(5) && d.Enter("lag", 5) {
+		v.Lag = new(LagReading)
+		LagReadingFromWire(d, v.Lag)
+		d.Leave()
+	}
+	if n := d.List("facts", 6); n > 0 {
+		v.Facts = make([]FactReading, n)
+		for i := 0; d.Element(i); i++ {
+			FactReadingFromWire(d, &v.Facts[i])
+		}
+	}
+}
+
+// LagReadingToWire fills the wire form of the record.
+func LagReadingToWire(e *canonical.Encoder, v *LagReading) {
+	e.Enum("unit", 0, uint8(v.Unit), 3)
+	e.Uint64(8, v.Amount)
+}
+
+// LagReadingFromWire reads the wire form of the record.
+func LagReadingFromWire(d *canonical.Decoder, v *LagReading) {
+	v.Unit = LagUnit(d.Enum("unit", 0, 3))
+	v.Amount = d.Uint64(8)
+}
+
+// FactReadingToWire fills the wire form of the record.
+func FactReadingToWire(e *canonical.Encoder, v *FactReading) {
+	e.Text("subject", 0, v.Subject)
+	e.Text("text", 1, v.Text)
+}
+
+// FactReadingFromWire reads the wire form of the record.
+func FactReadingFromWire(d *canonical.Decoder, v *FactReading) {
+	v.Subject = d.Text("subject", 0)
+	v.Text = d.Text("text", 1)
+}
+
+// DropReadingToWire fills the wire form of the record.
+func DropReadingToWire(e *canonical.Encoder, v *DropReading) {
+	e.Uint8(0, v.Kind)
+	e.Text("name", 0, v.Name)
+	e.Uint64(8, v.Rows)
+	e.Int64(16, v.Last)
+}
+
+// DropReadingFromWire reads the wire form of the record.
+func DropReadingFromWire(d *canonical.Decoder, v *DropReading) {
+	v.Kind = d.Uint8(0)
+	v.Name = d.Text("name", 0)
+	v.Rows = d.Uint64(8)
+	v.Last = d.Int64(16)
 }
 
 // WindowReadingToWire fills the wire form of the record.
@@ -1382,7 +1442,7 @@ func ReadingsToWire(e *canonical.Encoder, v *Readings) {
 			TroubleToWire(e, &v.Troubles[i])
 		}
 	}
-	e.Enum("topic", 0, uint8(v.Topic), 4)
+	e.Enum("topic", 0, uint8(v.Topic), 5)
 	if e.List("branches", 5, len(v.Branches), canonical.SizeOf(1, 1)) {
 		for i := 0; e.Element(i); i++ {
 			BranchReadingToWire(e, &v.Branches[i])
@@ -1396,6 +1456,11 @@ func ReadingsToWire(e *canonical.Encoder, v *Readings) {
 	if v.Vitals != nil && e.Enter("vitals", 7, canonical.SizeOf(3, 1)) {
 		VitalsToWire(e, v.Vitals)
 		e.Leave()
+	}
+	if e.List("dropped", 8, len(v.Dropped), canonical.SizeOf(3, 1)) {
+		for i := 0; e.Element(i); i++ {
+			DropReadingToWire(e, &v.Dropped[i])
+		}
 	}
 }
 
@@ -1426,7 +1491,7 @@ func ReadingsFromWire(d *canonical.Decoder, v *Readings) {
 			TroubleFromWire(d, &v.Troubles[i])
 		}
 	}
-	v.Topic = Topic(d.Enum("topic", 0, 4))
+	v.Topic = Topic(d.Enum("topic", 0, 5))
 	if n := d.List("branches", 5); n > 0 {
 		v.Branches = make([]BranchReading, n)
 		for i := 0; d.Element(i); i++ {
@@ -1443,6 +1508,12 @@ func ReadingsFromWire(d *canonical.Decoder, v *Readings) {
 		v.Vitals = new(Vitals)
 		VitalsFromWire(d, v.Vitals)
 		d.Leave()
+	}
+	if n := d.List("dropped", 8); n > 0 {
+		v.Dropped = make([]DropReading, n)
+		for i := 0; d.Element(i); i++ {
+			DropReadingFromWire(d, &v.Dropped[i])
+		}
 	}
 }
 

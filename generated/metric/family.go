@@ -193,6 +193,13 @@ type Families struct {
 	LookupCacheHitsTotal TargetCounter
 	// RetainedWalBytes: bytes of WAL that PostgreSQL keeps for the slot of an ingestor.
 	RetainedWalBytes TargetGauge
+	// SourceLagRecords: records of Kafka, JetStream or a Redis stream that an ingestor has not
+	// finished; absent while unknown. Each node with an instance reports the whole lag.
+	SourceLagRecords TargetWatched
+	// SourceLagBytes: bytes of WAL by which an ingestor is behind PostgreSQL; absent while unknown.
+	SourceLagBytes TargetWatched
+	// SourceLagFiles: files that an ingestor has not finished; absent while unknown.
+	SourceLagFiles TargetWatched
 	// RetainedRowsDiscardedTotal: rows that windows, joins, correlators and reorderers retained until
 	// a change, a DROP or the end of their branch discarded them.
 	RetainedRowsDiscardedTotal LossCounter
@@ -350,6 +357,9 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		LookupKeysTotal:                      TargetCounter{r.counters("nervix_lookup_keys_total", "Keys that a join has asked another system for, and got an answer.", "domain", "target_kind", "target")},
 		LookupCacheHitsTotal:                 TargetCounter{r.counters("nervix_lookup_cache_hits_total", "Keys that a join has found in its cache.", "domain", "target_kind", "target")},
 		RetainedWalBytes:                     TargetGauge{r.gauges("nervix_retained_wal_bytes", "Bytes of WAL that PostgreSQL keeps for the slot of an ingestor.", "domain", "target_kind", "target")},
+		SourceLagRecords:                     TargetWatched{r.watched("nervix_source_lag_records", "Records of Kafka, JetStream or a Redis stream that an ingestor has not finished; absent while unknown. Each node with an instance reports the whole lag.", "domain", "target_kind", "target")},
+		SourceLagBytes:                       TargetWatched{r.watched("nervix_source_lag_bytes", "Bytes of WAL by which an ingestor is behind PostgreSQL; absent while unknown.", "domain", "target_kind", "target")},
+		SourceLagFiles:                       TargetWatched{r.watched("nervix_source_lag_files", "Files that an ingestor has not finished; absent while unknown.", "domain", "target_kind", "target")},
 		RetainedRowsDiscardedTotal:           LossCounter{r.counters("nervix_retained_rows_discarded_total", "Rows that windows, joins, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them.", "loss")},
 		GuestCallbacksTotal:                  TargetCounter{r.counters("nervix_guest_callbacks_total", "Batches, timers and flushes that the guest of a WASM processor was called for.", "domain", "target_kind", "target")},
 		GuestSecondsTotal:                    TargetCounter{r.counters("nervix_guest_seconds_total", "Time in those callbacks, with the starts, loads and saves that they needed.", "domain", "target_kind", "target")},

@@ -547,6 +547,17 @@ func (f TargetGauge) With(labels TargetLabels) prometheus.Gauge {
 	return f.vector.WithLabelValues(labels.values()...)
 }
 
+// TargetWatched is a family over TargetLabels that is read when it is scraped.
+type TargetWatched struct {
+	collector *watcher
+}
+
+// Watch reads the series from a function until the result is called. The function must be quick
+// and safe for concurrent use; a second watch of the same labels replaces the first.
+func (f TargetWatched) Watch(labels TargetLabels, read func() float64) (stop func()) {
+	return f.collector.watch(labels.values(), read)
+}
+
 // StateLabels: one step and a materialized relay that it reads.
 type StateLabels struct {
 	// Domain: name of the domain.

@@ -9,6 +9,7 @@ package metric
 
 import (
 	"errors"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -283,6 +284,9 @@ func (w *watcher) Collect(metrics chan<- prometheus.Metric) {
 	}
 	w.mutex.Unlock()
 	for _, each := range series {
-		metrics <- prometheus.MustNewConstMetric(w.description, w.kind, each.read(), each.labels...)
+		// A series reads NaN while its value is unknown.
+		if value := each.read(); !math.IsNaN(value) {
+			metrics <- prometheus.MustNewConstMetric(w.description, w.kind, value, each.labels...)
+		}
 	}
 }

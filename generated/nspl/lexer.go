@@ -67,10 +67,10 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "'{'", "'}'",
-		"'['", "']'", "'('", "')'", "','", "';'", "'::'", "':'", "'.'", "'-'",
-		"'='", "'!='", "'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'", "'%'",
-		"'=='", "'<>'", "'||'",
+		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "'{'",
+		"'}'", "'['", "']'", "'('", "')'", "','", "';'", "'::'", "':'", "'.'",
+		"'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'",
+		"'%'", "'=='", "'<>'", "'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -127,15 +127,15 @@ func nspllexerLexerInit() {
 		"CURSOR", "NEWER", "NEXT", "PAGE", "STREAM", "COMPRESSION", "FOLDER",
 		"GZIP", "LINES", "NONE", "PARQUET", "PARTITION", "SNAPPY", "ZSTD", "GRAPH",
 		"TRAFFIC", "ERRORS", "INSTANCE", "PARTITIONS", "PER", "NO", "DAY", "WEEK",
-		"MONTH", "YEAR", "ASOF", "BEFORE", "IDLE", "JOIN", "LAG", "MISSING",
-		"WITHIN", "CACHE", "PUBLICATION", "REWIND", "SLOT", "SNAPSHOT", "EXACTLY",
-		"FILES", "ONCE", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA",
-		"PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16",
-		"UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8",
-		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
-		"RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS",
-		"RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT",
-		"MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
+		"MONTH", "YEAR", "DROPPED", "ROWS", "ASOF", "BEFORE", "IDLE", "JOIN",
+		"LAG", "MISSING", "WITHIN", "CACHE", "PUBLICATION", "REWIND", "SLOT",
+		"SNAPSHOT", "EXACTLY", "FILES", "ONCE", "CASE", "WHEN", "THEN", "ELSE",
+		"END", "INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8",
+		"INT8", "UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32",
+		"FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE",
+		"COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
+		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
+		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
 		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL",
 		"LESS_OR_GREATER", "DOUBLE_BAR", "UNKNOWN",
 	}
@@ -149,7 +149,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 464, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 466, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -168,11 +168,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 433, 3, 434, 5, 435, 7, 436, 9, 437, 11, 438,
-		13, 439, 15, 440, 17, 441, 19, 442, 21, 443, 23, 444, 25, 445, 27, 446,
-		29, 447, 31, 448, 33, 449, 35, 450, 37, 451, 39, 452, 41, 453, 43, 454,
-		45, 455, 47, 456, 49, 457, 51, 458, 53, 459, 55, 460, 57, 461, 59, 462,
-		61, 463, 63, 464, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 435, 3, 436, 5, 437, 7, 438, 9, 439, 11, 440,
+		13, 441, 15, 442, 17, 443, 19, 444, 21, 445, 23, 446, 25, 447, 27, 448,
+		29, 449, 31, 450, 33, 451, 35, 452, 37, 453, 39, 454, 41, 455, 43, 456,
+		45, 457, 47, 458, 49, 459, 51, 460, 53, 461, 55, 462, 57, 463, 59, 464,
+		61, 465, 63, 466, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -674,73 +674,75 @@ const (
 	NsplLexerWEEK              = 395
 	NsplLexerMONTH             = 396
 	NsplLexerYEAR              = 397
-	NsplLexerASOF              = 398
-	NsplLexerBEFORE            = 399
-	NsplLexerIDLE              = 400
-	NsplLexerJOIN              = 401
-	NsplLexerLAG               = 402
-	NsplLexerMISSING           = 403
-	NsplLexerWITHIN            = 404
-	NsplLexerCACHE             = 405
-	NsplLexerPUBLICATION       = 406
-	NsplLexerREWIND            = 407
-	NsplLexerSLOT              = 408
-	NsplLexerSNAPSHOT          = 409
-	NsplLexerEXACTLY           = 410
-	NsplLexerFILES             = 411
-	NsplLexerONCE              = 412
-	NsplLexerCASE              = 413
-	NsplLexerWHEN              = 414
-	NsplLexerTHEN              = 415
-	NsplLexerELSE              = 416
-	NsplLexerEND               = 417
-	NsplLexerINPUT             = 418
-	NsplLexerMETADATA          = 419
-	NsplLexerPARTIAL_OUTPUT    = 420
-	NsplLexerRELAY_STATE       = 421
-	NsplLexerUINT8             = 422
-	NsplLexerINT8              = 423
-	NsplLexerUINT16            = 424
-	NsplLexerINT16             = 425
-	NsplLexerUINT32            = 426
-	NsplLexerINT32             = 427
-	NsplLexerUINT64            = 428
-	NsplLexerINT64             = 429
-	NsplLexerFLOAT32           = 430
-	NsplLexerFLOAT64           = 431
-	NsplLexerUTF8              = 432
-	NsplLexerWORD              = 433
-	NsplLexerNUMERAL           = 434
-	NsplLexerQUOTED            = 435
-	NsplLexerDOLLAR_QUOTED     = 436
-	NsplLexerSPACE             = 437
-	NsplLexerCOMMENT           = 438
-	NsplLexerLEFT_BRACE        = 439
-	NsplLexerRIGHT_BRACE       = 440
-	NsplLexerLEFT_BRACKET      = 441
-	NsplLexerRIGHT_BRACKET     = 442
-	NsplLexerLEFT_PARENTHESIS  = 443
-	NsplLexerRIGHT_PARENTHESIS = 444
-	NsplLexerCOMMA             = 445
-	NsplLexerSEMICOLON         = 446
-	NsplLexerSCOPE_MARK        = 447
-	NsplLexerCOLON             = 448
-	NsplLexerDOT               = 449
-	NsplLexerMINUS             = 450
-	NsplLexerEQUAL             = 451
-	NsplLexerNOT_EQUAL         = 452
-	NsplLexerGREATER           = 453
-	NsplLexerLESS              = 454
-	NsplLexerGREATER_OR_EQUAL  = 455
-	NsplLexerLESS_OR_EQUAL     = 456
-	NsplLexerPLUS              = 457
-	NsplLexerSTAR              = 458
-	NsplLexerSLASH             = 459
-	NsplLexerPERCENT           = 460
-	NsplLexerDOUBLE_EQUAL      = 461
-	NsplLexerLESS_OR_GREATER   = 462
-	NsplLexerDOUBLE_BAR        = 463
-	NsplLexerUNKNOWN           = 464
+	NsplLexerDROPPED           = 398
+	NsplLexerROWS              = 399
+	NsplLexerASOF              = 400
+	NsplLexerBEFORE            = 401
+	NsplLexerIDLE              = 402
+	NsplLexerJOIN              = 403
+	NsplLexerLAG               = 404
+	NsplLexerMISSING           = 405
+	NsplLexerWITHIN            = 406
+	NsplLexerCACHE             = 407
+	NsplLexerPUBLICATION       = 408
+	NsplLexerREWIND            = 409
+	NsplLexerSLOT              = 410
+	NsplLexerSNAPSHOT          = 411
+	NsplLexerEXACTLY           = 412
+	NsplLexerFILES             = 413
+	NsplLexerONCE              = 414
+	NsplLexerCASE              = 415
+	NsplLexerWHEN              = 416
+	NsplLexerTHEN              = 417
+	NsplLexerELSE              = 418
+	NsplLexerEND               = 419
+	NsplLexerINPUT             = 420
+	NsplLexerMETADATA          = 421
+	NsplLexerPARTIAL_OUTPUT    = 422
+	NsplLexerRELAY_STATE       = 423
+	NsplLexerUINT8             = 424
+	NsplLexerINT8              = 425
+	NsplLexerUINT16            = 426
+	NsplLexerINT16             = 427
+	NsplLexerUINT32            = 428
+	NsplLexerINT32             = 429
+	NsplLexerUINT64            = 430
+	NsplLexerINT64             = 431
+	NsplLexerFLOAT32           = 432
+	NsplLexerFLOAT64           = 433
+	NsplLexerUTF8              = 434
+	NsplLexerWORD              = 435
+	NsplLexerNUMERAL           = 436
+	NsplLexerQUOTED            = 437
+	NsplLexerDOLLAR_QUOTED     = 438
+	NsplLexerSPACE             = 439
+	NsplLexerCOMMENT           = 440
+	NsplLexerLEFT_BRACE        = 441
+	NsplLexerRIGHT_BRACE       = 442
+	NsplLexerLEFT_BRACKET      = 443
+	NsplLexerRIGHT_BRACKET     = 444
+	NsplLexerLEFT_PARENTHESIS  = 445
+	NsplLexerRIGHT_PARENTHESIS = 446
+	NsplLexerCOMMA             = 447
+	NsplLexerSEMICOLON         = 448
+	NsplLexerSCOPE_MARK        = 449
+	NsplLexerCOLON             = 450
+	NsplLexerDOT               = 451
+	NsplLexerMINUS             = 452
+	NsplLexerEQUAL             = 453
+	NsplLexerNOT_EQUAL         = 454
+	NsplLexerGREATER           = 455
+	NsplLexerLESS              = 456
+	NsplLexerGREATER_OR_EQUAL  = 457
+	NsplLexerLESS_OR_EQUAL     = 458
+	NsplLexerPLUS              = 459
+	NsplLexerSTAR              = 460
+	NsplLexerSLASH             = 461
+	NsplLexerPERCENT           = 462
+	NsplLexerDOUBLE_EQUAL      = 463
+	NsplLexerLESS_OR_GREATER   = 464
+	NsplLexerDOUBLE_BAR        = 465
+	NsplLexerUNKNOWN           = 466
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

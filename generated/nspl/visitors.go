@@ -43,6 +43,7 @@ type StatementVisitor[R any] interface {
 	VisitUploadResource(IUploadResourceContext) R
 	VisitRebindResource(IRebindResourceContext) R
 	VisitResetWasm(IResetWasmContext) R
+	VisitResetDropped(IResetDroppedContext) R
 	VisitRewindIngestor(IRewindIngestorContext) R
 	VisitLookup(ILookupContext) R
 	VisitCordonNode(ICordonNodeContext) R
@@ -94,6 +95,8 @@ func VisitStatement[R any](tree IStatementContext, visitor StatementVisitor[R]) 
 		return visitor.VisitRebindResource(tree.RebindResource())
 	case hasRule(tree, NsplParserRULE_resetWasm):
 		return visitor.VisitResetWasm(tree.ResetWasm())
+	case hasRule(tree, NsplParserRULE_resetDropped):
+		return visitor.VisitResetDropped(tree.ResetDropped())
 	case hasRule(tree, NsplParserRULE_rewindIngestor):
 		return visitor.VisitRewindIngestor(tree.RewindIngestor())
 	case hasRule(tree, NsplParserRULE_lookup):

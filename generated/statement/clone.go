@@ -1288,6 +1288,15 @@ func (v *ShowText) Clone() *ShowText {
 	return &c
 }
 
+// Clone copies the record deeply; nil gives nil.
+func (v *ResetDropped) Clone() *ResetDropped {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
 // CloneWrittenMode copies a value of the union deeply; nil gives nil.
 func CloneWrittenMode(value WrittenMode) WrittenMode {
 	switch v := value.(type) {
@@ -1555,6 +1564,8 @@ func CloneStatement(value Statement) Statement {
 	case *SetDomainText:
 		return v.Clone()
 	case *ShowText:
+		return v.Clone()
+	case *ResetDropped:
 		return v.Clone()
 	}
 	return nil

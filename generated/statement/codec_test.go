@@ -410,6 +410,9 @@ func TestRoundTrip(t *testing.T) {
 	t.Run("ShowText", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowText(), canonical.SizeOf(1, 0), statement.ShowTextToWire, statement.ShowTextFromWire, (*statement.ShowText).Equal, (*statement.ShowText).Clone))
 	})
+	t.Run("ResetDropped", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ResetDropped(), canonical.SizeOf(0, 0), statement.ResetDroppedToWire, statement.ResetDroppedFromWire, (*statement.ResetDropped).Equal, (*statement.ResetDropped).Clone))
+	})
 	t.Run("WrittenMode", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Union(statementtest.WrittenMode(), statement.WrittenModeToWire, statement.WrittenModeFromWire, statement.EqualWrittenMode, statement.CloneWrittenMode))
 	})

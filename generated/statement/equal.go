@@ -1168,6 +1168,14 @@ func (a *ShowText) Equal(b *ShowText) bool {
 	return a.Format == b.Format
 }
 
+// Equal compares all fields deeply.
+func (a *ResetDropped) Equal(b *ResetDropped) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return true
+}
+
 // EqualWrittenMode compares two values of the union deeply; nil equals nil alone.
 func EqualWrittenMode(a, b WrittenMode) bool {
 	switch x := a.(type) {
@@ -1557,6 +1565,9 @@ func EqualStatement(a, b Statement) bool {
 		return same && x.Equal(y)
 	case *ShowText:
 		y, same := b.(*ShowText)
+		return same && x.Equal(y)
+	case *ResetDropped:
+		y, same := b.(*ResetDropped)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

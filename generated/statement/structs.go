@@ -3155,3 +3155,42 @@ func (s *ShowText) BesideTransaction() bool {
 func (s *ShowText) Subject() (kind, name string) {
 	return "", ""
 }
+
+// ResetDropped: Dismisses the counts of the rows that the selected domain has dropped.
+type ResetDropped struct{}
+
+// Class tells how this statement is admitted and routed.
+func (s *ResetDropped) Class() Class {
+	return ClassAdmin
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *ResetDropped) NeedsDomain() bool {
+	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ResetDropped) NeedsRight() Right {
+	return RightChange
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *ResetDropped) Form() string {
+	return "RESET DROPPED ROWS"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ResetDropped) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ResetDropped) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ResetDropped) Subject() (kind, name string) {
+	return "", ""
+}

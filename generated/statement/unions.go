@@ -381,6 +381,7 @@ func (*ShowErrors) isStatement()          {}
 func (*RewindIngestor) isStatement()      {}
 func (*SetDomainText) isStatement()       {}
 func (*ShowText) isStatement()            {}
+func (*ResetDropped) isStatement()        {}
 
 // StatementVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -446,6 +447,7 @@ type StatementVisitor[R any] interface {
 	VisitRewindIngestor(*RewindIngestor) R
 	VisitSetDomainText(*SetDomainText) R
 	VisitShowText(*ShowText) R
+	VisitResetDropped(*ResetDropped) R
 }
 
 // VisitStatement calls the method of the value's variant; value must not be nil.
@@ -573,6 +575,8 @@ func VisitStatement[R any](value Statement, visitor StatementVisitor[R]) R {
 		return visitor.VisitSetDomainText(v)
 	case *ShowText:
 		return visitor.VisitShowText(v)
+	case *ResetDropped:
+		return visitor.VisitResetDropped(v)
 	}
 	panic("statement: nil Statement")
 }
@@ -687,6 +691,7 @@ func (*DropToken) isAdminStatement()     {}
 func (*DropDomain) isAdminStatement()    {}
 func (*Rebalance) isAdminStatement()     {}
 func (*SetDomainText) isAdminStatement() {}
+func (*ResetDropped) isAdminStatement()  {}
 
 // AdminStatementVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -707,6 +712,7 @@ type AdminStatementVisitor[R any] interface {
 	VisitDropDomain(*DropDomain) R
 	VisitRebalance(*Rebalance) R
 	VisitSetDomainText(*SetDomainText) R
+	VisitResetDropped(*ResetDropped) R
 }
 
 // VisitAdminStatement calls the method of the value's variant; value must not be nil.
@@ -744,6 +750,8 @@ func VisitAdminStatement[R any](value AdminStatement, visitor AdminStatementVisi
 		return visitor.VisitRebalance(v)
 	case *SetDomainText:
 		return visitor.VisitSetDomainText(v)
+	case *ResetDropped:
+		return visitor.VisitResetDropped(v)
 	}
 	panic("statement: nil AdminStatement")
 }
@@ -1104,5 +1112,6 @@ func All() []Statement {
 		&RewindIngestor{},
 		&SetDomainText{},
 		&ShowText{},
+		&ResetDropped{},
 	}
 }

@@ -1956,6 +1956,12 @@ func ShowTextFromWire(d *canonical.Decoder, v *ShowText) {
 	v.Format = Format(d.Enum("format", 0, 2))
 }
 
+// ResetDroppedToWire fills the wire form of the record.
+func ResetDroppedToWire(e *canonical.Encoder, v *ResetDropped) {}
+
+// ResetDroppedFromWire reads the wire form of the record.
+func ResetDroppedFromWire(d *canonical.Decoder, v *ResetDropped) {}
+
 // WrittenModeToWire fills the wire form of the union.
 func WrittenModeToWire(e *canonical.Encoder, value WrittenMode) {
 	switch v := value.(type) {
@@ -2614,6 +2620,9 @@ func StatementToWire(e *canonical.Encoder, value Statement) {
 	case *ShowText:
 		e.Variant(61, canonical.SizeOf(1, 0))
 		ShowTextToWire(e, v)
+	case *ResetDropped:
+		e.Variant(62, canonical.SizeOf(0, 0))
+		ResetDroppedToWire(e, v)
 	default:
 		e.Missing()
 	}
@@ -2621,7 +2630,7 @@ func StatementToWire(e *canonical.Encoder, value Statement) {
 
 // StatementFromWire reads the wire form of the union.
 func StatementFromWire(d *canonical.Decoder) Statement {
-	switch d.Variant(61) {
+	switch d.Variant(62) {
 	case 1:
 		v := new(CreateModel)
 		CreateModelFromWire(d, v)
@@ -2865,6 +2874,10 @@ func StatementFromWire(d *canonical.Decoder) Statement {
 	case 61:
 		v := new(ShowText)
 		ShowTextFromWire(d, v)
+		return v
+	case 62:
+		v := new(ResetDropped)
+		ResetDroppedFromWire(d, v)
 		return v
 	}
 	return nil

@@ -149,6 +149,8 @@ type SourceConfig struct {
 	Originals bool
 	// Retained is told how many bytes the system keeps for the source; it may be nil.
 	Retained func(bytes int64)
+	// Dropped counts the records that a source without a Backlog has accepted and lost; it may be nil.
+	Dropped func(records int)
 	// Signaling is the protocol of the endpoint or the client; nil without one.
 	Signaling *socket.Protocol
 	// Clock is the clock of the domain. Origin is where the sources of the domain begin, and is nil without a START AT.
@@ -161,7 +163,7 @@ type SourceConfig struct {
 	Offsets OffsetStore
 	// Sessions is shared by all sources of the domain on this node. It is nil where nothing is remembered.
 	Sessions *Sessions
-	// Notices takes gaps and warnings; it may be nil.
+	// Notices takes gaps, warnings and the lag; it may be nil.
 	Notices *Notices
 	// Backlog passes unadmitted records from each source of the ingestor to the next source. It is nil where no source follows.
 	Backlog *Backlog

@@ -24,7 +24,7 @@ type NoticeKind uint8
 
 // The kinds of notices.
 const (
-	// NoticeFact is something that the external system has decided. It only shows in DESCRIBE.
+	// NoticeFact is something that the external system has decided. It shows in DESCRIBE, and for a source in the console.
 	NoticeFact NoticeKind = iota
 	// NoticeWarning is a state in which records can be lost, or a guarantee is weaker than declared.
 	NoticeWarning
@@ -32,7 +32,7 @@ const (
 	NoticeGap
 )
 
-// Notices holds the current facts and warnings of one source or sink, and its last gap. A connector gets it in its
+// Notices holds the current facts and warnings of one source or sink, its lag and its last gap. A connector gets it in its
 // configuration. It is safe for concurrent use, and a nil Notices discards all notices.
 type Notices struct{ board atomic.Pointer[board] }
 
@@ -41,6 +41,8 @@ type board struct {
 	mu       sync.Mutex
 	tell     func(Notice)
 	standing map[string]Notice // by subject; the last gap has none
+	lag      *Lag
+	measured time.Time
 }
 
 // NewNotices returns a Notices that calls tell for each gap and each new warning. tell must not block.

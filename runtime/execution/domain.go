@@ -144,7 +144,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 	summaries := d.held.Summaries()
 	env := &operator.Environment{
 		Shared: d.layout.shared, Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
-		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
+		Drops: d.config.drops, Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
 		Content: d.config.Content, Secrets: d.config.Secrets, Guests: d.config.Guests, Saves: d.config.Store != nil, Evicted: d.Evicted,
 		Flow: summaries.Flow, Replayed: d.config.replayed, Ownership: d.config.Ownership, Stale: d.config.Stale, Permit: d.config.Permit, Rewind: d.config.Rewind,
 		Upgrading: d.config.Upgrading,

@@ -99,12 +99,14 @@ type Config struct {
 	Wall clock.Wall
 
 	alarm    *clock.Alarm // the host's own
+	drops    *report.Drops
 	replayed bool
 }
 
 func (c *Config) holdings(domain string) *holdings.Holdings {
 	return holdings.New(holdings.Config{
 		Domain: domain, Node: c.Node, Store: c.Store, Replicas: c.Replicas, SaveInterval: c.SaveInterval, Budget: c.Budget, Metrics: c.Metrics, Reporter: c.Reporter,
+		Drops: c.drops,
 	})
 }
 
@@ -158,6 +160,7 @@ func NewHost(config Config) *Host {
 	}
 	h := &Host{config: config, slots: map[string]*slot{}, journal: report.NewJournal(config.Reporter)}
 	h.config.alarm, h.config.Reporter = &h.alarm, h.journal
+	h.config.drops = &report.Drops{}
 	h.pauses = pause.NewTable(h.drain)
 	h.overdue, h.abort = context.WithCancel(context.Background())
 	config.Peers.host.Store(h)
@@ -376,6 +379,7 @@ func (h *Host) Remove(ctx context.Context, barrier pause.Barrier, domain string)
 	_, err := h.Prepare(ctx, barrier, &revision.ExecutionRevision{Domain: domain}, &revision.ExecutionDelta{Domain: domain, Change: &revision.Teardown{}})
 	h.config.Metrics.Forget(prometheus.Labels{"domain": domain})
 	h.journal.Forget(domain)
+	h.Drops().Reset(domain)
 	return err
 }
 

@@ -51,6 +51,8 @@ type Inspection struct {
 	// Join is nil except for a join that runs. PausedBy names the joins that pause an ingestor.
 	Join     *message.JoinReading
 	PausedBy []string
+	// Lag is nil except for an ingestor that knows its lag.
+	Lag *connector.Lag
 }
 
 // Steps lists the declared steps and relays.
@@ -94,6 +96,7 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 			i.PausedBy = task.PausedBy()
 		}
 	}
+	i.Lag = lagOf(parts)
 	return i, len(parts) > 0
 }
 

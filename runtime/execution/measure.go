@@ -1,6 +1,7 @@
 package execution
 
 import (
+	"math"
 	"strings"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -118,9 +119,28 @@ func (d *Domain) watchStep(declared revision.Identity, parts []step) {
 			return sum
 		}))
 	}
+	if declared.Kind == revision.NodeKindIngestor && len(parts) > 0 {
+		d.watchLag(declared, parts)
+	}
 	for _, wait := range waits {
 		labels := metric.StateLabels{Domain: domain, TargetKind: declared.Kind.String(), Target: declared.Name, Relay: wait.Relay}
 		d.watches = append(d.watches, metrics.RowsWaitingForState.Watch(labels, number(wait.Rows)))
+	}
+}
+
+// watchLag exposes the lag of an ingestor in the family of its unit, for as long as the lag is known.
+func (d *Domain) watchLag(declared revision.Identity, instances []step) {
+	metrics := d.config.Metrics
+	labels := metric.TargetLabels{Domain: d.layout.domain, TargetKind: declared.Kind.String(), Target: declared.Name}
+	for unit, family := range map[message.LagUnit]metric.TargetWatched{
+		message.LagUnitRecords: metrics.SourceLagRecords, message.LagUnitBytes: metrics.SourceLagBytes, message.LagUnitFiles: metrics.SourceLagFiles,
+	} {
+		d.watches = append(d.watches, family.Watch(labels, func() float64 {
+			if lag := lagOf(instances); lag != nil && lag.Unit == unit {
+				return float64(lag.Amount)
+			}
+			return math.NaN()
+		}))
 	}
 }
 

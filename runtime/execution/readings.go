@@ -101,17 +101,21 @@ func (s *Snapshot) Waits() (list []message.Wait) {
 // recentGap is how long a gap, or a row that is lost with its error record, stays among the troubles.
 const recentGap = time.Hour
 
-// Troubles returns what holds a domain up on this node, the rows that steps have left on its disk, and
+// Troubles returns what holds a domain up on this node, the rows that steps have dropped or left on its disk, and
 // the state that its disk has lost.
 func (h *Host) Troubles(domain string) (list []message.Trouble) {
+	add := func(subject, what string) {
+		list = append(list, message.Trouble{Domain: domain, Text: fmt.Sprintf("%s in domain '%s' on node '%s' %s", subject, domain, h.config.Node, what)})
+	}
+	for _, dropped := range h.Drops().Of(domain) {
+		add(report.Name(revision.Identity{Kind: revision.NodeKind(dropped.Kind), Name: dropped.Name}), fmt.Sprintf(
+			"has dropped %d row(s), the last at %s; RESET DROPPED ROWS dismisses the count", dropped.Rows, time.Unix(0, dropped.Last).UTC().Format(time.RFC3339)))
+	}
 	d := h.Domain(domain)
 	if d == nil {
-		return nil
+		return list
 	}
 	s := d.Snapshot()
-	add := func(subject, what string) {
-		list = append(list, message.Trouble{Domain: domain, Text: fmt.Sprintf("%s in domain '%s' on node '%s' %s", subject, domain, s.Host, what)})
-	}
 	for identity, found := range s.byID {
 		if r := found.readiness(); r != nil && r.Err != nil {
 			add(report.Name(identity), "tries again: "+r.Err.Error())

@@ -6,6 +6,7 @@ import (
 
 	"nervix/generated/message"
 	"nervix/generated/revision"
+	"nervix/runtime/connector"
 	"nervix/runtime/node"
 	"nervix/runtime/report"
 )
@@ -28,6 +29,9 @@ func (s *Snapshot) Traffic() (nodes []message.NodeReading, branches []message.Br
 				reading.Activity = a
 			}
 		}
+		if identity.Kind == revision.NodeKindIngestor {
+			describeSource(&reading, s.running(identity))
+		}
 		if relay := s.Relays[identity.Name]; identity.Kind == revision.NodeKindRelay && relay != nil {
 			reading.Activity = &message.Activity{Subscribed: uint64(relay.Subscribed())}
 			for _, part := range relay.Partitions() {
@@ -42,6 +46,31 @@ func (s *Snapshot) Traffic() (nodes []message.NodeReading, branches []message.Br
 		branches = append(branches, message.BranchReading{Name: name, Live: uint64(registry.Len())})
 	}
 	return nodes, branches
+}
+
+// describeSource adds the lag and the facts of an ingestor to its reading.
+func describeSource(reading *message.NodeReading, instances []step) {
+	if len(instances) == 0 {
+		return
+	}
+	if lag := lagOf(instances); lag != nil {
+		reading.Lag = &lag.LagReading
+	}
+	for _, notice := range instances[0].task.Notices() {
+		if notice.Kind == connector.NoticeFact {
+			reading.Facts = append(reading.Facts, message.FactReading{Subject: notice.Subject, Text: report.Shown(notice.Text)})
+		}
+	}
+}
+
+// lagOf returns the lag of an ingestor, or nil. Each instance measures the whole lag, so the figures do not add up.
+func lagOf(instances []step) (highest *connector.Lag) {
+	for _, found := range instances {
+		if lag := found.task.Lag(); lag != nil && (highest == nil || lag.Amount > highest.Amount) {
+			highest = lag
+		}
+	}
+	return highest
 }
 
 // addWindow adds one partition of a window processor to a reading, which may be nil.
@@ -98,3 +127,6 @@ func (s *Snapshot) activity(of step) *message.Activity {
 
 // Errors returns the latest events of a domain on this node.
 func (h *Host) Errors(domain string) []message.ErrorReading { return h.journal.Entries(domain) }
+
+// Drops returns the counts of the rows that were dropped on this node.
+func (h *Host) Drops() *report.Drops { return h.config.drops }

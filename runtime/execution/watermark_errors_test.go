@@ -126,6 +126,7 @@ func TestRowWithoutItsErrorRecordIsCountedAsLost(t *testing.T) {
 				require.Equal(t, 1, b.lost(metric.LossUnbuilt))
 				require.Contains(t, fmt.Sprint(b.host.Troubles("shop")), "has lost 1 row(s) whose dead letter could not be built")
 				time.Sleep(recentGap)
+				require.EqualValues(t, 1, b.host.Drops().Reset("shop")[0].Rows)
 				require.Empty(t, b.host.Troubles("shop"))
 			})
 		})

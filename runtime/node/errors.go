@@ -84,10 +84,18 @@ func (e *ErrorRoute) Apply(ctx context.Context, r *operator.Rows, failed []opera
 	e.task.messageErrors.Add(uint64(len(failed)))
 	switch e.policy.Action {
 	case revision.ErrorActionIgnore:
+		e.task.host.CountDropped(len(failed))
 		for i := range failed {
 			failed[i].Share.Resolve(nil)
 		}
 	case revision.ErrorActionLog:
+		dropped := 0
+		for i := range failed {
+			if staysAway(failed[i].Share, failed[i].Outcome()) {
+				dropped++
+			}
+		}
+		e.task.host.CountDropped(dropped)
 		for i := range failed {
 			e.log(failed[i].Event(r.Origins.At(int(failed[i].Row)), reference(), ""))
 			failed[i].Share.Resolve(failed[i].Outcome())
@@ -226,6 +234,13 @@ func errorColumns(node string, at int64, failed []operator.FailedRow, references
 func (h *Host) LogRow(failed *program.RowError, share ack.Share) { h.logRow(failed, share, 0) }
 
 func (h *Host) logRow(failed *program.RowError, share ack.Share, origin int64) {
+	if staysAway(share, operator.UnlessFinal(failed.Failure)) {
+		h.CountDropped(1)
+	}
+	h.reportRow(failed, share, origin)
+}
+
+func (h *Host) reportRow(failed *program.RowError, share ack.Share, origin int64) {
 	h.messageErrors.Add(1)
 	h.unrouted.of(failed.Operation.String()).Inc()
 	row := operator.NewFailedRow(failed, share)

@@ -56,6 +56,7 @@ func (h *Host) lose(rows int, err error) {
 		h.lost += rows
 	}
 	report.CountLost(h.env.Metrics, loss, rows)
+	h.CountDropped(rows)
 }
 
 // loseUndelivered counts rows that a relay did not take. A task that outlives their consumer tells of them at once.
@@ -72,16 +73,24 @@ func (h *Host) loseUndelivered(ctx context.Context, rows int, err error) {
 func (h *Host) LoseQueued(rows int) {
 	if rows > 0 {
 		report.CountLost(h.env.Metrics, metric.LossStopped, rows)
+		h.CountDropped(rows)
 		h.tellLoss(rows, "waited in the connection that a renewed secret has replaced", ack.ErrStopped)
 	}
 }
+
+// CountDropped implements operator.Host.
+func (h *Host) CountDropped(rows int) { h.env.Drops.Add(h.env.Revision.Domain, h.identity, rows) }
+
+// staysAway reports whether no source delivers a failed row again, once its share has this outcome.
+func staysAway(share ack.Share, outcome error) bool { return outcome == nil || !share.Awaited() }
 
 // countUnbuilt counts a row whose error record could not be built as lost, unless the outcome makes its source deliver it again.
 //
 // A row that fails by its content is not left to its source. It would fail on every delivery and stop its partition or its
 // sender for good, and each time the good records that come with it would reach their sinks and windows again.
 func (h *Host) countUnbuilt(share ack.Share, outcome error) {
-	if outcome == nil || !share.Awaited() {
+	if staysAway(share, outcome) {
+		h.CountDropped(1)
 		report.CountLost(h.env.Metrics, metric.LossUnbuilt, 1)
 		rows, _ := h.task().Unbuilt()
 		h.unbuilt.Store(&unbuiltRows{rows + 1, time.Now()})
@@ -91,7 +100,7 @@ func (h *Host) countUnbuilt(share ack.Share, outcome error) {
 // LogUnbuilt is LogRow for a row whose error record could not be built.
 func (h *Host) LogUnbuilt(broken *program.RowError, share ack.Share) {
 	h.countUnbuilt(share, operator.UnlessFinal(broken.Failure))
-	h.LogRow(broken, share)
+	h.reportRow(broken, share, 0)
 }
 
 type unbuiltRows struct {
@@ -125,12 +134,15 @@ func (h *Host) tellLoss(rows int, how string, err error) {
 	})
 }
 
+// Lag returns how far the source of an ingestor is behind; nil while that is unknown.
+func (t *Task) Lag() *connector.Lag { return t.notices.Lag() }
+
 // Notices returns what the connector of the step has told; nothing for a step without one.
 func (t *Task) Notices() []connector.Notice { return t.notices.List() }
 
 // newNotices reports the gaps and warnings of a connector, from any goroutine.
 func newNotices(env *operator.Environment, step revision.Identity) *connector.Notices {
-	reporter, metrics, domain := env.Reporter, env.Metrics, env.Revision.Domain
+	reporter, metrics, drops, domain := env.Reporter, env.Metrics, env.Drops, env.Revision.Domain
 	kind, gap, loss := report.Gap, error(&failure.SourceGap{}), metric.LossMissed
 	if step.Kind == revision.NodeKindEmitter {
 		kind, gap, loss = report.RowLoss, &failure.SinkUnavailable{}, metric.LossUndelivered
@@ -142,6 +154,7 @@ func newNotices(env *operator.Environment, step revision.Identity) *connector.No
 		}
 		if event.Rows > 0 {
 			report.CountLost(metrics, loss, event.Rows)
+			drops.Add(domain, step, event.Rows)
 		}
 		reporter.Report(event)
 	})
@@ -155,6 +168,7 @@ func (h *Host) Discarded(rows int, cause error) {
 	loss, reason := metric.LossStopped, "their route is gone or has another schema or branch"
 	if errors.Is(cause, ack.ErrEvicted) {
 		loss, reason = metric.LossEvicted, "their branch has expired or was evicted"
+		h.CountDropped(rows) // a change, in contrast, discards state on request
 	}
 	report.Lost(h.env.Metrics, h.env.Reporter, loss, report.Event{
 		Kind: report.StateLoss, Domain: h.env.Revision.Domain, Node: h.identity, Rows: rows,

@@ -148,6 +148,7 @@ func (o *Outlet) send(ctx context.Context, b *batch.Batch, positions bool, await
 func (o *Outlet) countLost(rows int) {
 	if rows > 0 {
 		report.CountLost(o.Task.env.Metrics, metric.LossForwarded, rows)
+		o.Task.host.CountDropped(rows)
 	}
 }
 

@@ -42,6 +42,9 @@ func (h *Host) FailAll(r *operator.Rows, err error) {
 		return
 	}
 	h.Internal(err, r.Count())
+	if !h.staging || !h.persisting { // otherwise Internal has counted them
+		h.CountDropped(r.Acks.Unawaited(r.Count()))
+	}
 	r.Acks.Resolve(err)
 }
 

@@ -44,7 +44,7 @@ func (j *Journal) Report(event Event) {
 func (j *Journal) keep(event *Event) {
 	fresh := entry{ErrorReading: message.ErrorReading{
 		Kind: uint8(event.Node.Kind), Name: event.Node.Name, Event: string(event.Kind), Severity: uint8(event.Severity), Relay: event.Relay,
-		Fault: message.Fault{Code: event.Code, Message: shown(cmp.Or(event.Brief, event.Message)), Hint: hintOf(failure.Project(event.Cause))},
+		Fault: message.Fault{Code: event.Code, Message: Shown(cmp.Or(event.Brief, event.Message)), Hint: hintOf(failure.Project(event.Cause))},
 		Count: uint64(max(event.Count, 1)), Rows: uint64(event.Rows), First: event.Time.UnixNano(), Last: cmp.Or(event.Last, event.Time).UnixNano(),
 	}}
 	fresh.pattern = string(appendPattern(nil, fresh.Fault.Message))
@@ -84,21 +84,21 @@ func (j *Journal) Forget(domain string) {
 
 // FaultOf returns the code, the text and the hint of an error.
 func FaultOf(err error) *message.Fault {
-	return &message.Fault{Code: CodeOf(err), Message: shown(err.Error()), Hint: hintOf(failure.Project(err))}
+	return &message.Fault{Code: CodeOf(err), Message: Shown(err.Error()), Hint: hintOf(failure.Project(err))}
 }
 
 // hintOf returns the outermost hint.
 func hintOf(list []failure.Projection) string {
 	for _, p := range list {
 		if hint := cmp.Or(p.Hint, hintOf(p.Causes)); hint != "" {
-			return shown(hint)
+			return Shown(hint)
 		}
 	}
 	return ""
 }
 
-// shown makes a text fit a message. That of another system may be any bytes.
-func shown(text string) string {
+// Shown makes a text fit a message. That of another system may be any bytes.
+func Shown(text string) string {
 	if len(text) > shownBytes {
 		text = strings.ToValidUTF8(text[:shownBytes], "") + "…"
 	}

@@ -44,6 +44,12 @@ enums:
       - {name: network, doc: The batches of the relay wait on their way between two nodes.}
       - {name: unknown, doc: "Its node does not answer or runs a release that measures no times, or the waits form a cycle."}
       - {name: join, doc: "The buffer of the join is full, so it pauses the sources that are ahead."}
+  - name: LagUnit
+    doc: What the lag of a source counts.
+    values:
+      - {name: records, doc: "Records of Kafka, JetStream or a Redis stream."}
+      - {name: bytes, doc: Bytes of the WAL of PostgreSQL.}
+      - {name: files, doc: Files.}
   - name: Role
     doc: What a node is to the consensus.
     values:
@@ -155,6 +161,13 @@ objects:
       - {name: causes, type: "[]Cause", doc: "What holds rows up, first that which slows most parts."}
       - {name: silent, type: "[]string", doc: The nodes that did not answer.}
       - {name: absent, type: "[]Absence", doc: The nodes on which the domain could not be installed.}
+      - {name: dropped, type: "[]DroppedRows", omit: true, doc: "The parts that have dropped rows since RESET DROPPED ROWS, the highest count first."}
+  - name: DroppedRows
+    doc: The rows that a part has dropped on all nodes that answered.
+    fields:
+      - {name: part, type: Key, doc: "The part, which may have left the graph since."}
+      - {name: rows, type: u64, doc: "Rows that were lost, or that failed without reaching a dead letter."}
+      - {name: last_unix_millis, type: i64, doc: The time of the last drop.}
   - name: PartTraffic
     doc: What one part has done.
     with: Key
@@ -170,6 +183,18 @@ objects:
       - {name: paused_by, type: "[]string", omit: true, doc: The joins that pause an ingestor.}
       - {name: join, type: "?JoinTraffic", omit: true, doc: Of a join that runs.}
       - {name: window, type: "?WindowTraffic", omit: true, doc: Of a window processor that runs. Nodes of release 3 do not tell it.}
+      - {name: lag, type: "?Lag", omit: true, doc: Of an ingestor. Absent while the lag is unknown.}
+      - {name: facts, type: "[]SourceFact", omit: true, doc: "The lines that the source of an ingestor adds to DESCRIBE, such as the snapshot and the retained WAL."}
+  - name: Lag
+    doc: What the source has and the ingestor has not finished.
+    fields:
+      - {name: amount, type: u64, doc: The count.}
+      - {name: unit, type: LagUnit, doc: What is counted.}
+  - name: SourceFact
+    doc: A fact about a source, for people.
+    fields:
+      - {name: name, type: string, doc: The name of the line in DESCRIBE.}
+      - {name: text, type: string, doc: The value.}
   - name: WindowTraffic
     doc: How a window processor stands on all nodes that answered. Its times are those of the partition that is furthest behind.
     fields:

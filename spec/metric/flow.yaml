@@ -27,6 +27,9 @@ families:
   - {name: lookup_keys_total, type: counter, label_set: Target, doc: "Keys that a join has asked another system for, and got an answer"}
   - {name: lookup_cache_hits_total, type: counter, label_set: Target, doc: "Keys that a join has found in its cache"}
   - {name: retained_wal_bytes, type: gauge, label_set: Target, doc: "Bytes of WAL that PostgreSQL keeps for the slot of an ingestor"}
+  - {name: source_lag_records, type: watched, label_set: Target, doc: "Records of Kafka, JetStream or a Redis stream that an ingestor has not finished; absent while unknown. Each node with an instance reports the whole lag"}
+  - {name: source_lag_bytes, type: watched, label_set: Target, doc: "Bytes of WAL by which an ingestor is behind PostgreSQL; absent while unknown"}
+  - {name: source_lag_files, type: watched, label_set: Target, doc: "Files that an ingestor has not finished; absent while unknown"}
   - {name: retained_rows_discarded_total, type: counter, label_set: Loss, doc: "Rows that windows, joins, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them"}
   - {name: guest_callbacks_total, type: counter, label_set: Target, doc: "Batches, timers and flushes that the guest of a WASM processor was called for"}
   - {name: guest_seconds_total, type: counter, label_set: Target, doc: "Time in those callbacks, with the starts, loads and saves that they needed"}

@@ -133,6 +133,8 @@ ingestorOperation
 
 rewindIngestor : REWIND INGESTOR ingestorRef ( TO instant )? ;
 
+resetDropped : RESET DROPPED ROWS ;
+
 createEmitter
     : EMITTER freshName FROM inputs perPartition? stateDependency* TO emitTarget flush? messageError? generalError?
     ;

@@ -32,6 +32,7 @@ statement
     | uploadResource
     | rebindResource
     | resetWasm
+    | resetDropped
     | rewindIngestor
     | lookup
     | cordonNode

@@ -69,6 +69,13 @@ enums:
       - {name: TRAFFIC, doc: "Totals in place of flows, with activities and branches."}
       - {name: ERRORS, doc: The latest errors.}
       - {name: VITALS, doc: "Without a domain, the vitals beside the troubles."}
+      - {name: RESET_DROPPED, doc: "The counts of dropped rows, which the node then forgets."}
+  - name: LagUnit
+    doc: What the lag of a source counts.
+    values:
+      - {name: RECORDS, doc: Records of a topic or stream.}
+      - {name: BYTES, doc: Bytes of WAL.}
+      - {name: FILES, doc: Files.}
   - name: Occupation
     doc: What a task spends time on.
     values:
@@ -465,6 +472,25 @@ structs:
       - {name: Skipped, type: u64, doc: The rows that REQUIRED SKIP has dropped since its start.}
       - {name: Join, type: "?JoinReading", doc: Of a join that runs on the node.}
       - {name: Window, type: "?WindowReading", doc: "For the topic TRAFFIC, of a window processor that runs on the node."}
+      - {name: Lag, type: "?LagReading", doc: "For the topic TRAFFIC, of an ingestor that knows its lag."}
+      - {name: Facts, type: "[]FactReading", doc: "For the topic TRAFFIC, of an ingestor."}
+  - name: LagReading
+    doc: How far a whole ingestor is behind its source.
+    fields:
+      - {name: Unit, type: LagUnit, doc: What is counted.}
+      - {name: Amount, type: u64, doc: The count.}
+  - name: FactReading
+    doc: A line that a source adds to DESCRIBE.
+    fields:
+      - {name: Subject, type: string, doc: The name of the line.}
+      - {name: Text, type: string, doc: The value.}
+  - name: DropReading
+    doc: The rows that a step has dropped on a cluster node since the last reset.
+    fields:
+      - {name: Kind, type: u8, doc: The revision.NodeKind of the step.}
+      - {name: Name, type: string, doc: The step.}
+      - {name: Rows, type: u64, doc: The count.}
+      - {name: Last, type: i64, doc: The time of the last drop in Unix nanoseconds.}
   - name: WindowReading
     doc: How the partitions of a window processor stand on a cluster node.
     fields:
@@ -527,6 +553,7 @@ structs:
       - {name: Branches, type: "[]BranchReading", doc: For TRAFFIC.}
       - {name: Errors, type: "[]ErrorReading", doc: For ERRORS.}
       - {name: Vitals, type: "?Vitals", doc: For VITALS.}
+      - {name: Dropped, type: "[]DropReading", doc: For TRAFFIC and RESET_DROPPED.}
   - name: Notice
     doc: A runtime event for sessions.
     fields:

@@ -54,6 +54,7 @@ func TestRows(t *testing.T)       { onOne(t, "rows", "") }
 func TestChange(t *testing.T)     { onOne(t, "change", "") }
 func TestLayout(t *testing.T)     { onOne(t, "layout", "") }
 func TestRealSize(t *testing.T)   { onOne(t, "size", "") }
+func TestHealth(t *testing.T)     { onOne(t, "health", "") }
 func TestAccess(t *testing.T)     { onOne(t, "access", password) }
 func TestScreens(t *testing.T)    { onOne(t, "screens", password) }
 
@@ -123,7 +124,7 @@ func onOne(t *testing.T, file, password string) {
 	var server *launch.Server
 	start := func() (err error) {
 		server, err = launch.Start(t.Context(), filepath.Join(binaries, "nervix-server"), directory, "--console-listen", n.Console, "--http-listen", n.HTTP,
-			"--grpc-listen", n.Session, "--superuser-password", password, "--drain-timeout", "200ms") // The sinks of the cases are gone by then.
+			"--source-folders", os.TempDir(), "--grpc-listen", n.Session, "--superuser-password", password, "--drain-timeout", "200ms") // The sinks of the cases are gone by then.
 		return err
 	}
 	require.NoError(t, start())

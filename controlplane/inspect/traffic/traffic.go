@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"nervix/controlplane/inspect/diagram"
@@ -80,6 +81,7 @@ func Of(graph *document.Graph, answers Answers, at time.Time) *document.Traffic 
 		}
 	}
 	t.Causes = all.causes(graph)
+	t.Dropped = answers.dropped()
 	return t
 }
 
@@ -134,6 +136,7 @@ func (p *part) add(node string, r *message.NodeReading) {
 	if r.Window != nil {
 		p.addWindow(r.Window)
 	}
+	p.addSource(r)
 	for _, edge := range r.Edges {
 		way, rows, bytes := 0, &f.RowsIn, &f.BytesIn
 		if edge.Sent {
@@ -147,6 +150,18 @@ func (p *part) add(node string, r *message.NodeReading) {
 		p.activities[node] = r.Activity
 	} else if r.Pressed {
 		p.activities[node] = &message.Activity{Holds: []string{metric.HoldMemoryPressure}}
+	}
+}
+
+// addSource keeps the highest lag, because each node with an instance measures the whole ingestor.
+func (p *part) addSource(r *message.NodeReading) {
+	if r.Lag != nil && (p.shown.Lag == nil || r.Lag.Amount > p.shown.Lag.Amount) {
+		p.shown.Lag = &document.Lag{Amount: r.Lag.Amount, Unit: document.LagUnit(strings.ToLower(r.Lag.Unit.String()))}
+	}
+	if p.shown.Facts == nil {
+		for _, fact := range r.Facts {
+			p.shown.Facts = append(p.shown.Facts, document.SourceFact{Name: fact.Subject, Text: fact.Text})
+		}
 	}
 }
 

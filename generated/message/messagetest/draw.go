@@ -784,7 +784,7 @@ func Subject() *rapid.Generator[*message.Subject] {
 func DrawSubject(t *rapid.T, _ int) *message.Subject {
 	return &message.Subject{
 		Domain: canonicaltest.Text().Draw(t, "Domain"),
-		Topic:  message.Topic(rapid.Uint8Range(0, 3).Draw(t, "Topic")),
+		Topic:  message.Topic(rapid.Uint8Range(0, 4).Draw(t, "Topic")),
 	}
 }
 
@@ -1076,6 +1076,59 @@ func DrawNodeReading(t *rapid.T, depth int) *message.NodeReading {
 		Window: canonicaltest.Maybe(t, "Window", depth > 0, func() *message.WindowReading {
 			return DrawWindowReading(t, depth-1)
 		}),
+		Lag: canonicaltest.Maybe(t, "Lag", depth > 0, func() *message.LagReading {
+			return DrawLagReading(t, depth-1)
+		}),
+		Facts: canonicaltest.List(t, "Facts", 0, max(0, min(3, depth)), func() message.FactReading {
+			return *DrawFactReading(t, depth-1)
+		}),
+	}
+}
+
+// LagReading draws values of any shape.
+func LagReading() *rapid.Generator[*message.LagReading] {
+	return rapid.Custom(func(t *rapid.T) *message.LagReading {
+		return DrawLagReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawLagReading draws a value that nests freely for depth levels.
+func DrawLagReading(t *rapid.T, _ int) *message.LagReading {
+	return &message.LagReading{
+		Unit:   message.LagUnit(rapid.Uint8Range(0, 2).Draw(t, "Unit")),
+		Amount: rapid.Uint64().Draw(t, "Amount"),
+	}
+}
+
+// FactReading draws values of any shape.
+func FactReading() *rapid.Generator[*message.FactReading] {
+	return rapid.Custom(func(t *rapid.T) *message.FactReading {
+		return DrawFactReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawFactReading draws a value that nests freely for depth levels.
+func DrawFactReading(t *rapid.T, _ int) *message.FactReading {
+	return &message.FactReading{
+		Subject: canonicaltest.Text().Draw(t, "Subject"),
+		Text:    canonicaltest.Text().Draw(t, "Text"),
+	}
+}
+
+// DropReading draws values of any shape.
+func DropReading() *rapid.Generator[*message.DropReading] {
+	return rapid.Custom(func(t *rapid.T) *message.DropReading {
+		return DrawDropReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDropReading draws a value that nests freely for depth levels.
+func DrawDropReading(t *rapid.T, _ int) *message.DropReading {
+	return &message.DropReading{
+		Kind: rapid.Uint8().Draw(t, "Kind"),
+		Name: canonicaltest.Text().Draw(t, "Name"),
+		Rows: rapid.Uint64().Draw(t, "Rows"),
+		Last: rapid.Int64().Draw(t, "Last"),
 	}
 }
 
@@ -1224,7 +1277,7 @@ func DrawReadings(t *rapid.T, depth int) *message.Readings {
 		Troubles: canonicaltest.List(t, "Troubles", 0, max(0, min(3, depth)), func() message.Trouble {
 			return *DrawTrouble(t, depth-1)
 		}),
-		Topic: message.Topic(rapid.Uint8Range(0, 3).Draw(t, "Topic")),
+		Topic: message.Topic(rapid.Uint8Range(0, 4).Draw(t, "Topic")),
 		Branches: canonicaltest.List(t, "Branches", 0, max(0, min(3, depth)), func() message.BranchReading {
 			return *DrawBranchReading(t, depth-1)
 		}),
@@ -1233,6 +1286,9 @@ func DrawReadings(t *rapid.T, depth int) *message.Readings {
 		}),
 		Vitals: canonicaltest.Maybe(t, "Vitals", depth > 0, func() *message.Vitals {
 			return DrawVitals(t, depth-1)
+		}),
+		Dropped: canonicaltest.List(t, "Dropped", 0, max(0, min(3, depth)), func() message.DropReading {
+			return *DrawDropReading(t, depth-1)
 		}),
 	}
 }

@@ -107,6 +107,18 @@ enum Topic {
   # The latest errors.
   vitals @3;
   # Without a domain, the vitals beside the troubles.
+  resetDropped @4;
+  # The counts of dropped rows, which the node then forgets.
+}
+
+enum LagUnit {
+  # What the lag of a source counts.
+  records @0;
+  # Records of a topic or stream.
+  bytes @1;
+  # Bytes of WAL.
+  files @2;
+  # Files.
 }
 
 enum Occupation {
@@ -776,6 +788,38 @@ struct NodeReading {
   # Of a join that runs on the node.
   window @12 :WindowReading;
   # For the topic TRAFFIC, of a window processor that runs on the node.
+  lag @13 :LagReading;
+  # For the topic TRAFFIC, of an ingestor that knows its lag.
+  facts @14 :List(FactReading);
+  # For the topic TRAFFIC, of an ingestor.
+}
+
+struct LagReading {
+  # How far a whole ingestor is behind its source.
+  unit @0 :LagUnit;
+  # What is counted.
+  amount @1 :UInt64;
+  # The count.
+}
+
+struct FactReading {
+  # A line that a source adds to DESCRIBE.
+  subject @0 :Text;
+  # The name of the line.
+  text @1 :Text;
+  # The value.
+}
+
+struct DropReading {
+  # The rows that a step has dropped on a cluster node since the last reset.
+  kind @0 :UInt8;
+  # The revision.NodeKind of the step.
+  name @1 :Text;
+  # The step.
+  rows @2 :UInt64;
+  # The count.
+  last @3 :Int64;
+  # The time of the last drop in Unix nanoseconds.
 }
 
 struct WindowReading {
@@ -894,6 +938,8 @@ struct Readings {
   # For ERRORS.
   vitals @8 :Vitals;
   # For VITALS.
+  dropped @9 :List(DropReading);
+  # For TRAFFIC and RESET_DROPPED.
 }
 
 struct Notice {

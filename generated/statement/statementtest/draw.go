@@ -1974,6 +1974,16 @@ func DrawShowText(t *rapid.T, _ int) *statement.ShowText {
 	}
 }
 
+// ResetDropped gives the only value there is.
+func ResetDropped() *rapid.Generator[*statement.ResetDropped] {
+	return rapid.Just(&statement.ResetDropped{})
+}
+
+// DrawResetDropped gives the only value there is.
+func DrawResetDropped(*rapid.T, int) *statement.ResetDropped {
+	return &statement.ResetDropped{}
+}
+
 // WrittenMode draws values of any shape.
 func WrittenMode() *rapid.Generator[statement.WrittenMode] {
 	return rapid.Custom(func(t *rapid.T) statement.WrittenMode {
@@ -2156,9 +2166,9 @@ func Statement() *rapid.Generator[statement.Statement] {
 
 // DrawStatement draws a value that nests freely for depth levels.
 func DrawStatement(t *rapid.T, depth int) statement.Statement {
-	variants := 61
+	variants := 62
 	if depth <= 0 {
-		variants = 49
+		variants = 50
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Statement") {
 	case 0:
@@ -2260,26 +2270,28 @@ func DrawStatement(t *rapid.T, depth int) statement.Statement {
 	case 48:
 		return DrawShowText(t, depth-1)
 	case 49:
-		return DrawCreateModel(t, depth-1)
+		return DrawResetDropped(t, depth-1)
 	case 50:
-		return DrawAlterModel(t, depth-1)
+		return DrawCreateModel(t, depth-1)
 	case 51:
-		return DrawDropModel(t, depth-1)
+		return DrawAlterModel(t, depth-1)
 	case 52:
-		return DrawResetState(t, depth-1)
+		return DrawDropModel(t, depth-1)
 	case 53:
-		return DrawShowCreate(t, depth-1)
+		return DrawResetState(t, depth-1)
 	case 54:
-		return DrawDescribeModel(t, depth-1)
+		return DrawShowCreate(t, depth-1)
 	case 55:
-		return DrawDescribeRelocation(t, depth-1)
+		return DrawDescribeModel(t, depth-1)
 	case 56:
-		return DrawLookup(t, depth-1)
+		return DrawDescribeRelocation(t, depth-1)
 	case 57:
-		return DrawRelocate(t, depth-1)
+		return DrawLookup(t, depth-1)
 	case 58:
-		return DrawGrantRight(t, depth-1)
+		return DrawRelocate(t, depth-1)
 	case 59:
+		return DrawGrantRight(t, depth-1)
+	case 60:
 		return DrawRevokeRight(t, depth-1)
 	default:
 		return DrawCreateToken(t, depth-1)

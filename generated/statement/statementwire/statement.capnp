@@ -1099,6 +1099,10 @@ struct ShowText {
   # Form of the answer.
 }
 
+struct ResetDropped {
+  # Dismisses the counts of the rows that the selected domain has dropped.
+}
+
 struct WrittenMode {
   # A publishing mode as SET MODE writes it.
   union {
@@ -1250,5 +1254,6 @@ struct Statement {
     rewindIngestor @59 :RewindIngestor;
     setDomainText @60 :SetDomainText;
     showText @61 :ShowText;
+    resetDropped @62 :ResetDropped;
   }
 }

@@ -92,6 +92,10 @@ func sourceCases(t *testing.T, declared *driver.Source, mode revision.AckMode) m
 	if polls || asks {
 		cases["catches up only when its backlog is admitted"] = (*sourceTest).loads
 	}
+	if slices.Contains(countingLag, declared.Name) && mode == revision.AckModeParallel {
+		cases["shows its lag under backpressure"] = func(s *sourceTest) { s.lags(s.graph.Block) }
+		cases["shows its lag during a pause"] = func(s *sourceTest) { s.lags(s.graph.Hold) }
+	}
 	if declared.Headers {
 		cases["passes headers"] = (*sourceTest).headers
 	}

@@ -45,6 +45,7 @@ type stream struct {
 	socket   *socket.Socket
 	protocol *socket.Protocol
 	domain   string
+	dropped  func(records int) // may be nil
 	listener *sockets
 	inlet    *inlet
 	// confirms tells that the sender hears what became of its messages.
@@ -84,7 +85,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, sources []*Sour
 		return nil
 	}
 	return &stream{
-		request: in, socket: opened, protocol: first.signaling, domain: first.domain, listener: listener, inlet: newInlet(socketRecords),
+		request: in, socket: opened, protocol: first.signaling, domain: first.domain, dropped: first.dropped, listener: listener, inlet: newInlet(socketRecords),
 		confirms: slices.ContainsFunc(sources, func(s *Source) bool { return s.window != nil }),
 	}
 }
@@ -119,6 +120,9 @@ func (c *stream) run() {
 	}
 	if lost += unread; lost > 0 && !c.confirms {
 		report.CountLost(c.server.options.Metrics, metric.LossStopped, lost)
+		if c.dropped != nil {
+			c.dropped(lost)
+		}
 		c.log(slog.LevelWarn, "messages of a WebSocket were received and never admitted", slog.Int("messages", lost))
 	}
 }

@@ -26,6 +26,7 @@ const drainTimeout = 5 * time.Second
 type Source struct {
 	table     *Table
 	domain    string
+	dropped   func(records int)
 	ingestor  string
 	hosts     []string
 	path      string
@@ -76,7 +77,7 @@ func System(table *Table) connector.System {
 				return nil, &failure.Internal{Detail: "an endpoint source has no endpoint"}
 			}
 			s := &Source{
-				table: table, domain: config.Domain, ingestor: config.Ingestor, hosts: config.Endpoint.Hosts, path: config.Endpoint.Path,
+				table: table, domain: config.Domain, dropped: config.Dropped, ingestor: config.Ingestor, hosts: config.Endpoint.Hosts, path: config.Endpoint.Path,
 				secure: config.Endpoint.Secure, vhost: config.Endpoint.Vhost, senders: config.Endpoint.Senders, framing: config.Framing, progress: config.Progress,
 				sockets: config.Endpoint.Sockets, signaling: config.Signaling, secrets: config.Secrets, attempts: config.Limit,
 				quiesce: config.Quiesce, headers: config.Headers, ready: make(chan struct{}), slots: make(chan struct{}, table.concurrent),

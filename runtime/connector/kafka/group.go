@@ -109,7 +109,7 @@ func (g *groupMember) locateIn(ctx context.Context, p *partitions, offsets map[i
 	var before, unannounced []*kgo.Record
 	var unknown []int32
 	beginnings := map[int32]int64{}
-	atEnd := s.reset == resetEnd && (s.skips || !p.known.old)
+	atEnd := s.beginsAtEnd(p)
 	for partition, offset := range offsets {
 		committed := offset.EpochOffset().Offset
 		at := committed
@@ -162,6 +162,11 @@ func (g *groupMember) locateIn(ctx context.Context, p *partitions, offsets map[i
 	}
 	p.known.remember(id)
 	return nil
+}
+
+// beginsAtEnd reports whether a partition without a committed offset skips what it held when the topic was found.
+func (s *source) beginsAtEnd(p *partitions) bool {
+	return s.reset == resetEnd && (s.skips || !p.known.old)
 }
 
 // recordBefore returns what must be committed for a group to go on at an offset.

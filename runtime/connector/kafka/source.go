@@ -121,6 +121,7 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	s.admission = admission
 	s.ReportTo(admission)
 	defer s.MarkReady()
+	defer s.watchLag(ctx)()
 	if s.config.Progress != nil {
 		var checks sync.WaitGroup
 		defer checks.Wait()

@@ -13,6 +13,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
@@ -100,6 +101,7 @@ func (d *durable) receive(ctx context.Context, instance int, inbox *pushed.Inbox
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		checking.Go(func() { d.checkBacklog(ctx, conn) })
+		defer d.config.Notices.WatchLag(ctx, func(ctx context.Context) *connector.Lag { return d.measureLag(ctx, conn) })()
 	}
 	return newPuller(d, conn, info, d.stream.Loans[instance], inbox).run(ctx, denied, subscribed)
 }
@@ -114,6 +116,20 @@ func (d *durable) checkBacklog(ctx context.Context, conn *connection) {
 			}
 		}
 	}
+}
+
+// measureLag counts the messages of the consumer that are not delivered, or not acknowledged.
+func (d *durable) measureLag(ctx context.Context, conn *connection) *connector.Lag {
+	js, err := jetstream.New(conn.Conn)
+	if err != nil {
+		return nil
+	}
+	consumer, err := js.Consumer(ctx, d.plan.Stream, d.plan.Consumer)
+	if err != nil {
+		return nil
+	}
+	info := consumer.CachedInfo()
+	return connector.LagOf(info.NumPending+uint64(info.NumAckPending), message.LagUnitRecords)
 }
 
 // standingOf names the life by the consumer, which ends with its stream: asking for the stream would take another permission.

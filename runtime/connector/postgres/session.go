@@ -79,7 +79,7 @@ func (s *session) run(ctx context.Context) error {
 	defer s.config.Holding.Watch(s.held.Load)()
 	running, end := context.WithCancelCause(ctx)
 	var watchers sync.WaitGroup
-	for _, watch := range []func(context.Context) error{s.keepSaving, s.keepAlive, s.keepLooking} {
+	for _, watch := range []func(context.Context) error{s.keepSaving, s.keepAlive, s.keepLooking, s.keepMeasuring} {
 		watchers.Go(func() { end(watch(running)) })
 	}
 	s.inFlight, s.backoff = connector.NewInFlight(s.config.Delivery, s.config.Limit), connector.NewBackoff(s.config.Delivery.Retry)

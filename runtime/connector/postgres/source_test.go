@@ -322,6 +322,7 @@ func TestCaptureKeepsItsPlace(t *testing.T) {
 		"a publication that is younger than a slot": (*rig).latePublication,
 		"a standby is promoted":                     (*rig).promoted,
 		"an idle table holds no WAL back":           (*rig).idle,
+		"only a blocked source has a lag":           (*rig).lags,
 		"a blocked source lets the server stop":     (*rig).blocked,
 		"each precondition has its remedy":          (*rig).preconditions,
 	}.run(t, postgrestest.StartLogical(t))

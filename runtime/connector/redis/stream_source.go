@@ -108,6 +108,9 @@ func (g *group) receive(ctx context.Context, instance int, inbox *pushed.Inbox, 
 	if err = c.checkBacklog(c.stream.Ask()); err == nil {
 		err = c.stream.Compare(ctx)
 	}
+	if instance == 0 {
+		defer g.watchLag(ctx)()
+	}
 	tick := time.NewTicker(checkAge)
 	defer tick.Stop()
 	for first, due := true, true; err == nil; first = false {

@@ -166,3 +166,24 @@ func TestAnEntryAboveALimitThatIsNotToldFailsAlone(t *testing.T) {
 	sink.Publish(t.Context(), []connector.Message{{Payload: large[1:]}}, outcomes[:1])
 	require.ErrorContains(t, outcomes[0], "client-query-buffer-limit")
 }
+
+func TestDeletedEntriesAreNoLag(t *testing.T) {
+	t.Parallel()
+	s := redistest.New(t)
+	d, err := newDialer(client(s.URL()), silence, nil)
+	require.NoError(t, err)
+	conn, err := d.dial(t.Context())
+	require.NoError(t, err)
+	defer conn.cut()
+	g := &group{plan: revision.RedisStreamSource{Stream: "in", Group: "g"}}
+	for _, id := range []string{"1", "2", "3", "4"} {
+		s.Do("XADD", "in", id, "data", id)
+	}
+	s.Do("XGROUP", "CREATE", "in", "g", "0")
+	s.Do("XREADGROUP", "GROUP", "g", "c", "COUNT", 1, "STREAMS", "in", ">")
+	require.EqualValues(t, 4, g.measureLag(conn).Amount)
+	s.Do("XDEL", "in", "3")
+	require.Nil(t, g.measureLag(conn), "Redis cannot count across a deletion")
+	s.Do("XDEL", "in", "2", "4")
+	require.EqualValues(t, 1, g.measureLag(conn).Amount, "only the pending entry is left")
+}

@@ -75,12 +75,14 @@ func (h *Holdings) newBacklog() backlog {
 	c, ingestor := &h.config, new(atomic.Pointer[revision.Identity])
 	e := backlog{Backlog: &connector.Backlog{}, ingestor: ingestor, drops: report.NewTally(c.Reporter)}
 	e.Lost = func(records int) {
+		c.Drops.Add(c.Domain, *ingestor.Load(), records)
 		report.Lost(c.Metrics, c.Reporter, metric.LossStopped, report.Event{
 			Kind: report.RowLoss, Domain: c.Domain, Node: *ingestor.Load(), Rows: records,
 			Message: fmt.Sprintf("%d row(s) that no source delivers again were received and never admitted", records),
 		})
 	}
 	e.Dropped = func(records int, why connector.DropReason) {
+		c.Drops.Add(c.Domain, *ingestor.Load(), records)
 		report.Lost(c.Metrics, e.drops, metric.LossDropped, report.Event{
 			Kind: report.Drop, Domain: c.Domain, Node: *ingestor.Load(), Rows: records, Message: "messages were dropped because " + string(why),
 		})

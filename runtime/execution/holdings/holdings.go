@@ -27,6 +27,7 @@ type Config struct {
 	Budget       *budget.Budget
 	Metrics      *metric.Families
 	Reporter     report.Reporter
+	Drops        *report.Drops
 }
 
 // Runs reports whether a step runs on this node.

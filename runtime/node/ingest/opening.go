@@ -46,6 +46,9 @@ func (n *ingestor) makeSource(ctx context.Context, unit revision.Identity, notic
 		labels := metric.TargetLabels{Domain: config.Domain, TargetKind: identity.Kind.String(), Target: identity.Name}
 		env.Metrics.RetainedWalBytes.With(labels).Set(float64(bytes))
 	}
+	drops := env.Drops // a WebSocket outlives the task, and must not keep it in memory
+	domain := config.Domain
+	config.Dropped = func(records int) { drops.Add(domain, identity, records) }
 	config.Framing = connector.FramingOf(&env.Revision.Codecs[plan.Codec])
 	if use.Endpoint != nil {
 		config.Endpoint, config.Secrets = &env.Revision.Endpoints[*use.Endpoint], env.Secrets

@@ -121,6 +121,7 @@ func (n *ingestor) refuseUndecodable(group *decoded, a *arrivals, bad connector.
 	}
 	if n.refusals == nil {
 		n.general(n.failures.decode, n.undecodable(a.File, bad.Err))
+		n.host.CountDropped(1)
 		share.Resolve(nil)
 		return
 	}
@@ -148,6 +149,7 @@ func (n *ingestor) refuseUntimely(group *decoded, row int, err error, share ack.
 	}
 	if n.refusals == nil {
 		n.general(n.failures.timestamp, err)
+		n.host.CountDropped(1)
 		share.Resolve(nil)
 		return
 	}

@@ -31,8 +31,10 @@ type Environment struct {
 	// Alarm makes short waits exact; it may be nil.
 	Alarm    *clock.Alarm
 	Reporter report.Reporter
-	Tracker  *ack.Tracker
-	Metrics  *metric.Families
+	// Drops may be nil.
+	Drops   *report.Drops
+	Tracker *ack.Tracker
+	Metrics *metric.Families
 	// Shared has the ingestors that other cluster nodes may run too.
 	Shared map[revision.Identity]bool
 	// Saves tells that a checkpointer writes the state of the steps to disk.

@@ -98,6 +98,8 @@ type Failures interface {
 	General(kind report.Kind, err error, rows int)
 	// CountGeneral counts a failure that is not tied to one row, for DESCRIBE. It is safe for concurrent use.
 	CountGeneral()
+	// CountDropped counts rows that reach no dead letter, and that no source delivers again. It is safe for concurrent use.
+	CountDropped(rows int)
 	// Report adds the time, the domain and the step to an event, and reports the event.
 	Report(severity report.Severity, event report.Event)
 }

@@ -170,6 +170,7 @@ func (g *processor) tell(severity report.Severity, err error, rows, lost int) {
 	}
 	if lost > 0 {
 		report.CountLost(g.host.Env().Metrics, metric.LossFailed, lost)
+		g.host.CountDropped(lost)
 		event.Message += fmt.Sprintf("; %d row(s) that no source delivers again are lost", lost)
 	}
 	g.host.Report(severity, event)
@@ -210,7 +211,8 @@ func (g *processor) fail(b *wasm.Branch, err error) {
 	}
 	g.host.CountGeneral()
 	if g.plan.GlobalError == revision.ErrorActionIgnore {
-		g.abandon(b, nil)
+		rows, _ := g.abandon(b, nil)
+		g.host.CountDropped(rows)
 		return
 	}
 	rows, lost := g.abandon(b, err)

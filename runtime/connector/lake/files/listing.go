@@ -30,6 +30,8 @@ type round struct {
 
 // list finds the files that are neither finished nor open.
 func (s *source) list(ctx context.Context) (*found, error) {
+	s.lists.Store(true)
+	defer s.lists.Store(false)
 	t, now := s.tracker, &found{Listing: s.config.Progress.List(), began: time.Now()}
 	open, waiting, matched := map[digest]bool{}, map[digest]time.Time{}, false
 	for _, f := range t.open {
@@ -70,6 +72,7 @@ func (s *source) list(ctx context.Context) (*found, error) {
 		now.files = append(now.files, object)
 	})
 	if err != nil {
+		s.census.Store(nil)
 		return nil, err
 	}
 	gone := t.listed(now.began)
@@ -80,6 +83,7 @@ func (s *source) list(ctx context.Context) (*found, error) {
 	slices.SortFunc(now.files, func(a, b storage.Object) int { return strings.Compare(a.Name, b.Name) })
 	now.files = s.siftVersions(now.files)
 	s.waiting, s.unread, s.skipped = waiting, len(now.files), skipped
+	s.takeCensus()
 	now.busy = now.busy || len(now.files)+len(s.unreadable) > 0
 	if now.busy {
 		now.Found()

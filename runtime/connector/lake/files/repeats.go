@@ -46,6 +46,8 @@ func (s *source) siftVersions(files []storage.Object) []storage.Object {
 
 // replace counts a new version as finished in place of a former one, so that a file that keeps changing takes no more room.
 func (t *fileTracker) replace(former digest, object storage.Object) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	delete(t.finished, former)
 	t.note(former, forgotten)
 	d := digestOf(object.Name, object.Version)

@@ -45,7 +45,7 @@ func (f Folders) own(domain string) string {
 	return folder
 }
 
-// source belongs to the goroutine of Run.
+// source belongs to the goroutine of Run, but for what measureLag uses.
 type source struct {
 	*connector.Status
 	config  connector.SourceConfig
@@ -79,6 +79,9 @@ type source struct {
 	witnesses  witnesses
 	// repeated has the hashes of the names that have come in a second version.
 	repeated map[int64]bool
+	// census is nil unless the last listing has succeeded, and lists tells that the reader is making a listing.
+	census atomic.Pointer[census]
+	lists  atomic.Bool
 
 	// outage spaces the tries after failures of the store or of a save, and retry those after failed records.
 	outage, retry connector.Backoff
@@ -140,6 +143,7 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	defer s.MarkReady()
 	defer s.store.Close()
 	defer s.config.Holding.Watch(s.held.Load)()
+	defer s.config.Notices.WatchLag(ctx, s.measureLag)()
 	for {
 		failed, err := s.follow(ctx)
 		if s.tracker != nil {

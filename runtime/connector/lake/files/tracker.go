@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/zeebo/xxh3"
@@ -66,15 +67,20 @@ func (f *openFile) object() storage.Object {
 
 // fileTracker knows which files are read and how far, and saves that. It belongs to the goroutine of the source.
 type fileTracker struct {
-	store    connector.OffsetStore
-	log      *ack.Log
-	rewind   uint64
-	next     int64
-	open     []*openFile
-	finished map[digest]sighting
-	listing  uint64
+	store   connector.OffsetStore
+	log     *ack.Log
+	rewind  uint64
+	next    int64
+	open    []*openFile
+	listing uint64
 	// byName tells of ON CHANGE SKIP, under which the hashes of the names are saved too.
 	byName bool
+
+	// mu is held to change these fields, and by the measurement of the lag to read them.
+	mu       sync.Mutex
+	finished map[digest]sighting
+	// closed counts the files that this tracker has finished or given up.
+	closed int
 
 	// changed tells that there is something to save, and changes are the entries among it.
 	changed bool
@@ -146,6 +152,8 @@ func (t *fileTracker) committed() int64 {
 
 // see notes that the present listing has a version, and reports whether it is finished.
 func (t *fileTracker) see(d digest, name string) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	was, finished := t.finished[d]
 	if finished {
 		t.finished[d] = sighting{listing: t.listing + 1, name: nameHash(name)}
@@ -158,6 +166,8 @@ func (t *fileTracker) see(d digest, name string) bool {
 
 // listed ends a listing that is complete. What it lacks is absent, and gone counts the files of unknown name that are newly so.
 func (t *fileTracker) listed(now time.Time) (gone int) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	t.listing++
 	for d, was := range t.finished {
 		switch {
@@ -240,6 +250,8 @@ func (t *fileTracker) end(f *openFile) {
 
 // settle takes the success of the oldest records that are on their way.
 func (t *fileTracker) settle(records int64) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	for len(t.open) > 0 {
 		f := t.open[0]
 		own := min(records, f.sent-f.Settled)
@@ -248,6 +260,7 @@ func (t *fileTracker) settle(records int64) {
 			return
 		}
 		t.open, t.changed = t.open[1:], true
+		t.closed++
 		if !f.lost || t.byName {
 			t.finished[f.digest] = sighting{name: nameHash(f.Name)}
 			t.note(f.digest, 0)

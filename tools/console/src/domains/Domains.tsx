@@ -1,6 +1,6 @@
 // The first screen: every domain with its health, those in trouble first.
 import type { DomainStatus } from '../generated/documents';
-import { type Finding, findingsOf, sumOf, type Totals, totalsOf } from '../live/health';
+import { droppedOf, type Finding, findingsOf, sumOf, type Totals, totalsOf } from '../live/health';
 import { lacks } from '../live/rights';
 import { domains } from '../live/watch';
 import { href } from '../shell/route';
@@ -17,7 +17,7 @@ interface Line extends Health {
   totals?: Totals;
 }
 
-function healthOf({ name, status }: DomainStatus, { reading, error }: Answer): Health {
+function presentHealth({ name, status }: DomainStatus, { reading, error }: Answer): Health {
   if (lacks('READ', name)) return { state: status.toLowerCase(), tone: '', text: lacks('READ', name) };
   if (status === 'Stopped') return { state: 'stopped', tone: '', text: '' };
   if (error !== undefined) return { state: 'unknown', tone: 'warn', text: messageOf(error) };
@@ -28,6 +28,14 @@ function healthOf({ name, status }: DomainStatus, { reading, error }: Answer): H
   if (status === 'Paused') return { state: 'paused', tone: 'warn', text: 'A change or a move holds it.' };
   const [[part, worst] = []] = [...reading.parts].sort(([, a], [, b]) => (b.errors ?? 0) - (a.errors ?? 0));
   return worst?.errors ? { state: 'errors', tone: 'warn', text: `${worst.name} fails on some rows`, part } : { state: 'healthy', tone: 'good', text: '' };
+}
+
+function healthOf(domain: DomainStatus, answer: Answer): Health {
+  const present = presentHealth(domain, answer);
+  const dropped = answer.reading && droppedOf(answer.reading);
+  if (!dropped) return present;
+  if (present.text) return { ...present, text: `${cut(present.text, 200)} · ${dropped.text}` };
+  return present.state === 'stopped' ? { ...dropped, state: present.state } : dropped;
 }
 
 const rank = ({ tone, state }: Line): number => ['bad', 'warn'].includes(tone) ? Number(tone === 'warn') : 2 + Number(state === 'stopped');

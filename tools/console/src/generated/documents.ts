@@ -54,6 +54,15 @@ export type Reason =
   /** The buffer of the join is full, so it pauses the sources that are ahead. */
   | 'join';
 
+/** What the lag of a source counts. */
+export type LagUnit =
+  /** Records of Kafka, JetStream or a Redis stream. */
+  | 'records'
+  /** Bytes of the WAL of PostgreSQL. */
+  | 'bytes'
+  /** Files. */
+  | 'files';
+
 /** What a node is to the consensus. */
 export type Role =
   /** It decides. */
@@ -235,6 +244,18 @@ export interface Traffic {
   silent: string[];
   /** The nodes on which the domain could not be installed. */
   absent: Absence[];
+  /** The parts that have dropped rows since RESET DROPPED ROWS, the highest count first. */
+  dropped?: DroppedRows[];
+}
+
+/** The rows that a part has dropped on all nodes that answered. */
+export interface DroppedRows {
+  /** The part, which may have left the graph since. */
+  part: Key;
+  /** Rows that were lost, or that failed without reaching a dead letter. */
+  rows: number;
+  /** The time of the last drop. */
+  last_unix_millis: number;
 }
 
 /** What one part has done. */
@@ -261,6 +282,26 @@ export interface PartTraffic extends Key {
   join?: JoinTraffic;
   /** Of a window processor that runs. Nodes of release 3 do not tell it. */
   window?: WindowTraffic;
+  /** Of an ingestor. Absent while the lag is unknown. */
+  lag?: Lag;
+  /** The lines that the source of an ingestor adds to DESCRIBE, such as the snapshot and the retained WAL. */
+  facts?: SourceFact[];
+}
+
+/** What the source has and the ingestor has not finished. */
+export interface Lag {
+  /** The count. */
+  amount: number;
+  /** What is counted. */
+  unit: LagUnit;
+}
+
+/** A fact about a source, for people. */
+export interface SourceFact {
+  /** The name of the line in DESCRIBE. */
+  name: string;
+  /** The value. */
+  text: string;
 }
 
 /** How a window processor stands on all nodes that answered. Its times are those of the partition that is furthest behind. */

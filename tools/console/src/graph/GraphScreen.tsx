@@ -1,9 +1,11 @@
 import { signal } from '@preact/signals';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { Graph } from '../generated/documents';
-import { findingsOf, totalsOf } from '../live/health';
+import { droppedOf, findingsOf, totalsOf } from '../live/health';
 import type { Reading } from '../live/rates';
 import { graph, reading, staleness, trouble } from '../live/watch';
+import { AskButton } from '../shell/Ask';
+import { dismissDropped } from '../shell/lifecycle';
 import { go, href, route } from '../shell/route';
 import { Choice } from '../ui/controls';
 import { cut, perSecond, span, visible, whole } from '../ui/format';
@@ -107,6 +109,7 @@ function Legend({ owners }: { owners: string[] }) {
 function Findings({ figures }: { figures: Reading }) {
   const findings = findingsOf(figures);
   const more = findings.length - mostFindings;
+  const dropped = droppedOf(figures);
   return (
     <div role="region" aria-label="Findings">
       {trouble.value !== undefined && <p class="note bad banner"><Icon name="warning" />{messageOf(trouble.value)}</p>}
@@ -116,6 +119,13 @@ function Findings({ figures }: { figures: Reading }) {
           {part && <a href={href({ part })} aria-label={`Show ${part.split('.')[1]}`}>Show</a>}
         </p>
       ))}
+      {dropped && (
+        <p class="note banner warn">
+          <Icon name="warning" /><span class="spring">{dropped.text}</span>
+          {dropped.part && <a href={href({ part: dropped.part })} aria-label="Show the step that has dropped most">Show</a>}
+          <AskButton question={dismissDropped(figures.traffic.domain)} kind="link">Dismiss</AskButton>
+        </p>
+      )}
     </div>
   );
 }

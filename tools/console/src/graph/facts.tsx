@@ -4,7 +4,7 @@ import { openTable, show } from '../dock/state';
 import type { Endpoint, Graph, Key, Part, Queue, Times } from '../generated/documents';
 import type { PartRates, Reading } from '../live/rates';
 import { cluster } from '../live/watch';
-import { counted, instant, percent, perSecond, sentence, size, span, visible, whole } from '../ui/format';
+import { counted, cut, instant, percent, perSecond, sentence, size, span, visible, whole } from '../ui/format';
 import { errorCount, keysOf } from './looks';
 import { hasTable, idOf } from './shape';
 
@@ -36,6 +36,13 @@ function outside({ kind, connector, address, externals = [], endpoint, uses }: P
     [kind === 'emitter' ? 'Writes to' : kind === 'ingestor' ? 'Reads from' : 'Asks', (connector || kind === 'join') && system],
     ...externals.map(({ clause, name }): Fact => [sentence(clause.toLowerCase()), <code>{visible(clause === 'PATH' ? name.replace(/^'([^']*)'$/, '$1') : name)}</code>]),
   ];
+}
+
+function ofSource({ lag, facts = [], connection }: Partial<PartRates> = {}): Fact[] {
+  // The facts of a source that cannot reach its system may be old.
+  const current = connection?.code !== 'source_unavailable';
+  const behind = lag && (lag.unit === 'bytes' ? `${size(lag.amount)} of WAL` : counted(lag.amount, lag.unit.slice(0, -1)));
+  return [['Lag', behind], ...facts.map(({ name, text }): Fact => [sentence(name), current && visible(cut(text, 300))])];
 }
 
 function ofWindow({ width, lateness, emit_each: each, latest_by: latestBy }: Part, rates?: PartRates): Fact[] {
@@ -77,7 +84,7 @@ export function ownFacts(selection: Selection): Fact[] {
   const keys = hasTable(part) ? keysOf(part, rates) : undefined;
   const rows = part.materialized && <> · <button class="link" onClick={() => openTable(present.domain, part.name)}>Show the table</button></>;
   return [
-    ...outside(part), ...ofWindow(part, rates), ...ofJoin(selection, rates),
+    ...outside(part), ...ofSource(rates), ...ofWindow(part, rates), ...ofJoin(selection, rates),
     [part.materialized ? 'Materialized' : 'Table', keys !== undefined && <>{counted(keys, 'key')}{rows}</>],
   ];
 }
@@ -100,6 +107,7 @@ export function generalFacts({ part, present, figures, onSelect }: Selection): F
   const rates = figures.parts.get(id);
   const { connection, queue, recent, figures: counts } = rates ?? {};
   const relay = part.kind === 'relay';
+  const dropped = figures.traffic.dropped?.find((each) => idOf(each.part) === id);
   const neighbours = (near: 'from' | 'to', far: 'from' | 'to') => {
     const edges = [...new Map(present.edges.filter((edge) => idOf(edge[near]) === id).map((edge) => [idOf(edge[far]), edge])).values()];
     return edges.length > 0 && edges.map((edge) => {
@@ -123,6 +131,7 @@ export function generalFacts({ part, present, figures, onSelect }: Selection): F
     ['Rows so far', counts && (relay ? whole(counts.rows_in) : `${whole(counts.rows_in)} in, ${whole(counts.rows_out)} out`)],
     ['Retained', counts?.retained_rows && !hasTable(part) ? counted(counts.retained_rows, part.kind === 'deduplicator' ? 'key' : part.emit_each ? 'group' : 'row') : ''],
     ['Skipped', counts?.skipped_rows ? `${counted(counts.skipped_rows, 'row')} without state` : ''],
+    ['Dropped', dropped && counted(dropped.rows, 'row')],
     ['Errors', errorCount(rates) > 0 && <button class="link" onClick={() => show('errors')}>{counted(errorCount(rates), 'error')}</button>],
     ['Connection', connection?.ready && 'ready'],
     ['In a pause', part.on_quiesce && <code>{part.on_quiesce.text}</code>],

@@ -1,6 +1,6 @@
 // What a reading says of its domain as a whole.
 import { idOf } from '../graph/shape';
-import { perSecond } from '../ui/format';
+import { clock, counted, perSecond, whole } from '../ui/format';
 import type { PartRates, Reading } from './rates';
 
 export interface Finding {
@@ -28,6 +28,18 @@ export function findingsOf({ traffic: { absent, causes, silent }, parts }: Readi
       return errors >= 1 && errors >= 0.9 * rowsIn ? [bad('failing', `${name} fails on most of its rows: ${perSecond(errors)}`, idOf(part))] : [];
     }),
   ];
+}
+
+/** The dropped rows that nobody has dismissed yet. They stand apart from the findings, which tell of the present. */
+export function droppedOf({ traffic: { dropped = [] }, parts }: Reading): Finding | undefined {
+  if (dropped.length === 0) return undefined;
+  const [most] = dropped;
+  const rows = dropped.reduce((sum, each) => sum + each.rows, 0);
+  const last = clock(Math.max(...dropped.map((each) => each.last_unix_millis)));
+  const who = dropped.length === 1 ? `${most.part.name} has` : `${dropped.length} steps have`;
+  const share = dropped.length === 1 ? '' : ` (${most.part.name}: ${whole(most.rows)})`;
+  const id = idOf(most.part);
+  return { state: 'dropped rows', tone: 'warn', text: `${who} dropped ${counted(rows, 'row')}${share}, the last at ${last}.`, part: parts.has(id) ? id : undefined };
 }
 
 export interface Totals {

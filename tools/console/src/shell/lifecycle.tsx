@@ -41,6 +41,11 @@ export const stop = (domain: string): Question => ({
   stakes: () => listed(domain, 'These materialized relays keep their rows for START RESUME, but a plain START will empty them:'),
 });
 
+export const dismissDropped = (domain: string): Question => ({
+  title: `Dismiss the dropped rows of ${domain}`, verb: 'Dismiss', domain, needs: ['CHANGE', domain],
+  explanation: 'The count begins again at 0 for all users. The rows do not come back.', statement: () => 'RESET DROPPED ROWS;',
+});
+
 export const newDomain: Question = {
   title: 'New domain', verb: 'Create', needs: ['ADMIN'], explanation: 'A domain holds one graph, which you start, stop and change independently of other domains.',
   fields: [{ name: 'name', label: 'Name' }], statement: ({ name }) => `CREATE DOMAIN ${name || '…'};`, done: ({ name }) => go({ domain: name.toLowerCase(), screen: 'edit' }),
