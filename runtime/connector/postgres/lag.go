@@ -1,7 +1,9 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
+	"encoding/binary"
 
 	"nervix/generated/message"
 	"nervix/runtime/clock"
@@ -32,10 +34,23 @@ func (s *session) measureLag(ctx context.Context) (*connector.Lag, error) {
 	}
 	if s.bookmark.current().Position < end {
 		// Only a keepalive moves the position past the WAL of other tables.
-		if err := s.stream.confirm(s.bookmark.confirmed.Load(), true); err != nil {
+		if err := s.confirm(true); err != nil {
 			return nil, err
 		}
 		clock.Sleep(ctx, pollInterval)
 	}
-	return connector.LagOf(end-min(end, s.bookmark.current().Position), message.LagUnitBytes), nil
+	done := min(end, s.bookmark.current().Position, cmp.Or(s.reading.Load(), end))
+	return connector.LagOf(end-done, message.LagUnitBytes), nil
+}
+
+// noteReading keeps the WAL position of the last message within a transaction, or else 0. The settled position is that of the
+// commit by then, and would hide the rest of a large transaction.
+func (s *session) noteReading(body []byte) {
+	if !s.within {
+		s.reading.Store(0)
+	} else if len(body) > 8 && body[0] == 'w' {
+		if position := binary.BigEndian.Uint64(body[1:]); position != 0 { // the description of a table has none
+			s.reading.Store(position)
+		}
+	}
 }

@@ -7,15 +7,22 @@ import (
 
 func (r *rig) lags() {
 	r.sql("CREATE TABLE %busy (n int)")
-	r.decide = func([]change) fate { return stalls }
+	groups := 0
+	r.decide = func([]change) fate { // stalls within the transaction
+		groups++
+		if groups == 1 {
+			return safe
+		}
+		return stalls
+	}
 	r.stream()
-	r.fill(1)
-	for _, least := range []uint64{2 << 20, 4 << 20} {
-		r.sql("INSERT INTO %busy SELECT generate_series(1, 50000)")
+	r.fill(30000)
+	for _, least := range []uint64{2 << 20, 5 << 20} {
 		r.await("the lag to grow", func() bool {
 			lag := r.config.Notices.Lag()
 			return lag != nil && lag.Amount > least
 		})
+		r.sql("INSERT INTO %busy SELECT generate_series(1, 50000)")
 	}
 	r.stop()
 	r.decide = func([]change) fate { return safe }

@@ -53,6 +53,7 @@ type session struct {
 	// loading tells that a snapshot may be pending, and held is the memory of the session.
 	loading atomic.Bool
 	held    atomic.Int64
+	reading atomic.Uint64 // see noteReading
 	// verified is the opposite of decoder.verifying, for other goroutines.
 	verified atomic.Bool
 }
@@ -179,6 +180,7 @@ func (s *session) gather(ctx context.Context) (idle bool, _ error) {
 func (s *session) take(body []byte) error {
 	within, verifying := s.within, s.verifying
 	answer, err := s.decode(body)
+	s.noteReading(body)
 	if verifying && !s.verifying {
 		s.verified.Store(true)
 	}
