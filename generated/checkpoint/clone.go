@@ -158,6 +158,16 @@ func (v *Series) Clone() *Series {
 	c := *v
 	c.Flow = v.Flow.Clone()
 	c.Depth = v.Depth.Clone()
+	c.Dropped = v.Dropped.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *DroppedRows) Clone() *DroppedRows {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 

@@ -184,9 +184,19 @@ func (v *Section) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Series) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 5)
+	if v.Dropped != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Series) Encode() ([]byte, error) {
-	e := canonical.NewEncoder("Series", canonical.SizeOf(1, 5))
+	e := canonical.NewEncoder("Series", v.WireSize())
 	SeriesToWire(e, v)
 	return e.Finish()
 }

@@ -83,6 +83,9 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*checkpoint.Series).Equal,
 		})
 	})
+	t.Run("DroppedRows", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.DroppedRows(), canonical.SizeOf(2, 0), checkpoint.DroppedRowsToWire, checkpoint.DroppedRowsFromWire, (*checkpoint.DroppedRows).Equal, (*checkpoint.DroppedRows).Clone))
+	})
 	t.Run("Flow", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*checkpoint.Flow]{
 			Clone:  (*checkpoint.Flow).Clone,

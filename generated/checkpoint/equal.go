@@ -184,7 +184,17 @@ func (a *Series) Equal(b *Series) bool {
 		a.Relay == b.Relay &&
 		a.Sent == b.Sent &&
 		a.Flow.Equal(b.Flow) &&
-		a.Depth.Equal(b.Depth)
+		a.Depth.Equal(b.Depth) &&
+		a.Dropped.Equal(b.Dropped)
+}
+
+// Equal compares all fields deeply.
+func (a *DroppedRows) Equal(b *DroppedRows) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Rows == b.Rows &&
+		a.Last == b.Last
 }
 
 // Equal compares all fields deeply.

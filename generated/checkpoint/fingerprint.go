@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "bb2485c5176972d9efd980b219c708ad06f2c09ab87124891a80c794c55afea6"
+const Fingerprint = "4b67a8084f5217abd2b1312e53a4a97866de9ec294d98ce05ac8e67be9cb126a"
 
 var releases = [...]string{
 	"65f4ef5864b516f74a9a8fa3e17a4937ce8d3e5df27b08b923d7b67ff946c5f9",

@@ -234,6 +234,16 @@ type Series struct {
 	Flow *Flow
 	// Depth: How full the queues were.
 	Depth *Distribution
+	// Dropped: What the step has dropped.
+	Dropped *DroppedRows
+}
+
+// DroppedRows: The rows that a step has dropped on this node.
+type DroppedRows struct {
+	// Rows: Their number; 0 once an operator has dismissed them.
+	Rows uint64
+	// Last: When the last row was dropped.
+	Last int64
 }
 
 // Flow: What passed one edge.

@@ -360,6 +360,10 @@ func SeriesToWire(e *canonical.Encoder, v *Series) {
 		DistributionToWire(e, v.Depth)
 		e.Leave()
 	}
+	if v.Dropped != nil && e.Enter("dropped", 5, canonical.SizeOf(2, 0)) {
+		DroppedRowsToWire(e, v.Dropped)
+		e.Leave()
+	}
 }
 
 // SeriesFromWire reads the wire form of the record.
@@ -378,6 +382,23 @@ func SeriesFromWire(d *canonical.Decoder, v *Series) {
 		DistributionFromWire(d, v.Depth)
 		d.Leave()
 	}
+	if d.Has(5) && d.Enter("dropped", 5) {
+		v.Dropped = new(DroppedRows)
+		DroppedRowsFromWire(d, v.Dropped)
+		d.Leave()
+	}
+}
+
+// DroppedRowsToWire fills the wire form of the record.
+func DroppedRowsToWire(e *canonical.Encoder, v *DroppedRows) {
+	e.Uint64(0, v.Rows)
+	e.Int64(8, v.Last)
+}
+
+// DroppedRowsFromWire reads the wire form of the record.
+func DroppedRowsFromWire(d *canonical.Decoder, v *DroppedRows) {
+	v.Rows = d.Uint64(0)
+	v.Last = d.Int64(8)
 }
 
 // FlowToWire fills the wire form of the record.

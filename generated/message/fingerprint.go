@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "fe60d94102e318225aad80929ef81a317b39986240e5eb591db7dfad584f04b3"
+const Fingerprint = "efd0320edf0fdc959d16fb831999fe2b31a42ff06cb48412aa12941dd5ff5e7f"

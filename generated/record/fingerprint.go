@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "1e17ad97d9aa7db7e4f993f88a8f173407ff5c01dcc13c1ad3b12b068fd88ac0"
+const Fingerprint = "0e7a6070d4e26ee98e6b981bf12e5739a078df25fc697ef02e359ddd667318e4"
 
 // Released is the Fingerprint of the last release.
 const Released = "fbd7a1f82cf9745a23eccf9b1dcfadcef3ee9367eead23d772bc95cb45a6399e"

@@ -20,7 +20,20 @@ type Drops struct {
 
 // Add counts rows that no source delivers again. It does nothing on a nil Drops.
 func (d *Drops) Add(domain string, step revision.Identity, rows int) {
-	if d == nil || rows == 0 {
+	if rows > 0 {
+		d.update(domain, step, func(r *message.DropReading) { r.Rows, r.Last = r.Rows+uint64(rows), time.Now().UnixNano() })
+	}
+}
+
+// Resume raises a count to what was saved of it. It does nothing on a nil Drops.
+func (d *Drops) Resume(domain string, step revision.Identity, rows uint64, last int64) {
+	if rows > 0 {
+		d.update(domain, step, func(r *message.DropReading) { r.Rows, r.Last = max(r.Rows, rows), max(r.Last, last) })
+	}
+}
+
+func (d *Drops) update(domain string, step revision.Identity, change func(*message.DropReading)) {
+	if d == nil {
 		return
 	}
 	step = partition.Step(step)
@@ -29,12 +42,13 @@ func (d *Drops) Add(domain string, step revision.Identity, rows int) {
 	if d.domains == nil {
 		d.domains = map[string]map[revision.Identity]message.DropReading{}
 	}
-	steps := d.domains[domain]
-	if steps == nil {
-		steps = map[revision.Identity]message.DropReading{}
-		d.domains[domain] = steps
+	if d.domains[domain] == nil {
+		d.domains[domain] = map[revision.Identity]message.DropReading{}
 	}
-	steps[step] = message.DropReading{Kind: uint8(step.Kind), Name: step.Name, Rows: steps[step].Rows + uint64(rows), Last: time.Now().UnixNano()}
+	reading := d.domains[domain][step]
+	reading.Kind, reading.Name = uint8(step.Kind), step.Name
+	change(&reading)
+	d.domains[domain][step] = reading
 }
 
 // Of returns the counts of a domain, in no order.

@@ -133,6 +133,12 @@ structs:
       - {name: Sent, type: bool, doc: Whether the edge leads out of the node.}
       - {name: Flow, type: "?Flow", doc: What passed the edge.}
       - {name: Depth, type: "?Distribution", doc: How full the queues were.}
+      - {name: Dropped, type: "?DroppedRows", doc: What the step has dropped.}
+  - name: DroppedRows
+    doc: The rows that a step has dropped on this node.
+    fields:
+      - {name: Rows, type: u64, doc: Their number; 0 once an operator has dismissed them.}
+      - {name: Last, type: i64, doc: When the last row was dropped.}
   - name: Flow
     doc: What passed one edge.
     fields:

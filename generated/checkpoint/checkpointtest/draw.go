@@ -301,6 +301,24 @@ func DrawSeries(t *rapid.T, depth int) *checkpoint.Series {
 		Depth: canonicaltest.Maybe(t, "Depth", depth > 0, func() *checkpoint.Distribution {
 			return DrawDistribution(t, depth-1)
 		}),
+		Dropped: canonicaltest.Maybe(t, "Dropped", depth > 0, func() *checkpoint.DroppedRows {
+			return DrawDroppedRows(t, depth-1)
+		}),
+	}
+}
+
+// DroppedRows draws values of any shape.
+func DroppedRows() *rapid.Generator[*checkpoint.DroppedRows] {
+	return rapid.Custom(func(t *rapid.T) *checkpoint.DroppedRows {
+		return DrawDroppedRows(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDroppedRows draws a value that nests freely for depth levels.
+func DrawDroppedRows(t *rapid.T, _ int) *checkpoint.DroppedRows {
+	return &checkpoint.DroppedRows{
+		Rows: rapid.Uint64().Draw(t, "Rows"),
+		Last: rapid.Int64().Draw(t, "Last"),
 	}
 }
 

@@ -232,6 +232,16 @@ struct Series {
   # What passed the edge.
   depth @5 :Distribution;
   # How full the queues were.
+  dropped @6 :DroppedRows;
+  # What the step has dropped.
+}
+
+struct DroppedRows {
+  # The rows that a step has dropped on this node.
+  rows @0 :UInt64;
+  # Their number; 0 once an operator has dismissed them.
+  last @1 :Int64;
+  # When the last row was dropped.
 }
 
 struct Flow {

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"nervix/generated/checkpoint"
 	"nervix/generated/failure"
-	"strconv"
 )
 
 // readNext makes records of the rows behind a cursor, and moves the cursor. It reports false if the table has changed meanwhile.

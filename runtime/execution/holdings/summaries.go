@@ -54,10 +54,14 @@ type Summaries struct {
 	// saved is how much of each was captured; gone has captured ones that ended since.
 	saved map[series]uint64
 	gone  []series
+	drops savedDrops
 }
 
 func newSummaries() *Summaries {
-	return &Summaries{flows: map[series]*summary.Flow{}, depths: map[string]*summary.Distribution{}, single: map[string]*relay.Depths{}, saved: map[series]uint64{}}
+	return &Summaries{
+		flows: map[series]*summary.Flow{}, depths: map[string]*summary.Distribution{}, single: map[string]*relay.Depths{}, saved: map[series]uint64{},
+		drops: savedDrops{saved: map[revision.Identity]checkpoint.DroppedRows{}},
+	}
 }
 
 // Flow returns the summary of an edge.
@@ -201,7 +205,8 @@ func (s *Summaries) Capture(_ context.Context, whole bool) (nodestate.Changes, e
 		}
 	}
 	s.gone = nil
-	changes := nodestate.Changes{Live: len(s.saved)}
+	list = s.drops.capture(list, whole)
+	changes := nodestate.Changes{Live: len(s.saved) + len(s.drops.saved)}
 	if len(list) > 0 {
 		changes.Tables = func() (rows, departed nodestate.Table, err error) {
 			rows, err = seriesTable(list)
@@ -246,6 +251,7 @@ func (h *Holdings) Summaries() *Summaries {
 		if !h.load(place, summariesFingerprint, summariesShape, h.restoreSummaries(made)) {
 			made = newSummaries()
 		}
+		made.drops.resume(h.config.Drops, h.config.Domain)
 		h.entries[place] = made
 	}
 	return h.entries[place].(*Summaries)
@@ -284,6 +290,8 @@ func (s *Summaries) restore(encoded []byte) error {
 	}
 	of := series{revision.Identity{Kind: kind, Name: stored.Name}, stored.Relay, stored.Sent}
 	switch {
+	case stored.Dropped != nil:
+		s.drops.saved[of.node] = *stored.Dropped
 	case stored.Flow != nil:
 		flow, err := summary.RestoreFlow(stored.Flow)
 		if err != nil {
