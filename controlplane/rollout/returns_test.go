@@ -199,6 +199,7 @@ func TestRowsThatWaitForStateNameTheirRelay(t *testing.T) {
 		elapse(time.Second)
 		require.Equal(w, []string{waits + "1 row(s) that wait for the state of relay 'latest'", waits + "2 row(s) that wait for the state of relay 'second'"}, w.troubles("c"))
 		w.must("STOP;")
-		require.Equal(w, []any{0, 3}, []any{len(w.troubles("c")), w.lost()})
+		require.Equal(w, []any{1, 3}, []any{len(w.troubles("c")), w.lost()})
+		require.Contains(w, w.troubles("c")[0], waits+"dropped 3 row(s)")
 	})
 }

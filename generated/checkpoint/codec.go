@@ -74,6 +74,9 @@ func (v *Capture) WireSize() canonical.Size {
 	if len(v.Published) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 5))
 	}
+	if v.Loss != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
 	return size
 }
 

@@ -27,7 +27,7 @@ func TestRoundTrip(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.OpenFile(), canonical.SizeOf(3, 2), checkpoint.OpenFileToWire, checkpoint.OpenFileFromWire, (*checkpoint.OpenFile).Equal, (*checkpoint.OpenFile).Clone))
 	})
 	t.Run("Capture", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.Capture(), canonical.SizeOf(10, 5), checkpoint.CaptureToWire, checkpoint.CaptureFromWire, (*checkpoint.Capture).Equal, (*checkpoint.Capture).Clone))
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.Capture(), canonical.SizeOf(10, 6), checkpoint.CaptureToWire, checkpoint.CaptureFromWire, (*checkpoint.Capture).Equal, (*checkpoint.Capture).Clone))
 	})
 	t.Run("OffsetSkip", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.OffsetSkip(), canonical.SizeOf(2, 0), checkpoint.OffsetSkipToWire, checkpoint.OffsetSkipFromWire, (*checkpoint.OffsetSkip).Equal, (*checkpoint.OffsetSkip).Clone))

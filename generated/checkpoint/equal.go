@@ -69,7 +69,8 @@ func (a *Capture) Equal(b *Capture) bool {
 		a.CommitTime == b.CommitTime &&
 		a.Delivered == b.Delivered &&
 		a.Interrupted == b.Interrupted &&
-		equalCheckpointPublishedTableLists(a.Published, b.Published)
+		equalCheckpointPublishedTableLists(a.Published, b.Published) &&
+		a.Loss == b.Loss
 }
 
 // Equal compares all fields deeply.

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "4b67a8084f5217abd2b1312e53a4a97866de9ec294d98ce05ac8e67be9cb126a"
+const Fingerprint = "9466a987ba630b84a32a4870a4af7913769c8625178588d7eda79cbe46bc1d1e"
 
 var releases = [...]string{
 	"65f4ef5864b516f74a9a8fa3e17a4937ce8d3e5df27b08b923d7b67ff946c5f9",

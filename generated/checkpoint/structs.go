@@ -99,6 +99,8 @@ type Capture struct {
 	Interrupted string
 	// Published: The tables and partitions at the last look, by ascending OID.
 	Published []PublishedTable
+	// Loss: The last gap behind which the source has read on; empty for none.
+	Loss string
 }
 
 // OffsetSkip: Offsets that no change may get, because other rows may have had them.

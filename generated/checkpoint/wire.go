@@ -141,6 +141,7 @@ func CaptureToWire(e *canonical.Encoder, v *Capture) {
 			PublishedTableToWire(e, &v.Published[i])
 		}
 	}
+	e.Text("loss", 5, v.Loss)
 }
 
 // CaptureFromWire reads the wire form of the record.
@@ -176,6 +177,7 @@ func CaptureFromWire(d *canonical.Decoder, v *Capture) {
 			PublishedTableFromWire(d, &v.Published[i])
 		}
 	}
+	v.Loss = d.Text("loss", 5)
 }
 
 // OffsetSkipToWire fills the wire form of the record.

@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "998137ec3e4030de060a6a7a4d39639cc389e5c204f92105df80897c2eab435f"
+const Fingerprint = "c4a7c9c7dc82da205a71f403a99517fb54fdb185fd0481d9c5c13dc0d91e4f7f"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "41e273eb26d0eabe31779ea97c5b2d915d49ed11e19ce64adf4f1286c5d283af"

@@ -250,8 +250,22 @@ func (l *layout) awaited() map[revision.Identity]bool {
 		tables = append(tables, before.states...)
 		return before.from
 	})
+	return l.feeding(tables)
+}
+
+// consulted returns the steps whose results other rows look up, in materialized state or on the right side of a join.
+func (l *layout) consulted() map[revision.Identity]bool {
+	var tables []string
+	for _, f := range l.flows {
+		tables = append(append(tables, f.states...), f.right...)
+	}
+	return l.feeding(tables)
+}
+
+// feeding returns the steps on which the rows of some relays depend.
+func (l *layout) feeding(relays []string) map[revision.Identity]bool {
 	steps := map[revision.Identity]bool{}
-	walk(tables, l.producers, func(before *flow) []string {
+	walk(relays, l.producers, func(before *flow) []string {
 		steps[before.identity] = true
 		return slices.Concat(before.from, before.states)
 	})

@@ -22,7 +22,7 @@ type remoteWatermarks map[string]map[string]*watermark.Remote
 
 // followSources tells the tasks of a snapshot their sources on all nodes, and returns the remote watermarks among those.
 func (s *Snapshot) followSources(present remoteWatermarks, read func()) remoteWatermarks {
-	next := remoteWatermarks{}
+	next, consulted := remoteWatermarks{}, s.layout.consulted()
 	follow := func(f flow, inputs []string) node.Followed {
 		var sources []node.Source
 		ingestors, redated := s.layout.ingestorsBefore(f, inputs)
@@ -39,7 +39,7 @@ func (s *Snapshot) followSources(present remoteWatermarks, read func()) remoteWa
 				}
 			}
 		}
-		return node.Followed{Sources: sources, Redated: redated}
+		return node.Followed{Sources: sources, Redated: redated, Consulted: consulted[f.identity]}
 	}
 	for _, f := range s.layout.flows {
 		found, runs := s.byID[f.identity]

@@ -77,7 +77,8 @@ func (t *Task) passBarriers(ctx context.Context) {
 
 // stages are the places of a task where rows wait, in the order in which rows pass them.
 var stages = [...]func(*barrier, *Task){
-	(*barrier).remote, (*barrier).source, (*barrier).queued, (*barrier).collected, (*barrier).retained, (*barrier).unsent, (*barrier).routed, (*barrier).untaken,
+	(*barrier).remote, (*barrier).source, (*barrier).queued, (*barrier).collected, (*barrier).delayed,
+	(*barrier).retained, (*barrier).unsent, (*barrier).routed, (*barrier).untaken,
 }
 
 // hastyStages are those of a barrier that pauses sources. Behind a long flush it would come when the memory is full.
@@ -127,6 +128,19 @@ func (b *barrier) collected(t *Task) {
 			b.fences = append(b.fences, in.collect.buffer.Fence())
 		}
 	}
+}
+
+func (b *barrier) delayed(t *Task) {
+	step, is := roleOf[operator.Delaying](t)
+	if !is || !operator.IsPatient(&b.Barrier) {
+		return
+	}
+	now := t.env.Clock.Now()
+	b.fences = append(b.fences, func() bool {
+		t.writeAhead.mu.Lock()
+		defer t.writeAhead.mu.Unlock()
+		return !step.Delays(now)
+	})
 }
 
 // retained overtakes the rows that may stay for long, and holds the watermark back to their times.

@@ -38,6 +38,8 @@ type Source struct {
 type Followed struct {
 	Sources []Source
 	Redated bool
+	// Consulted is operator.Upstream.Consulted.
+	Consulted bool
 }
 
 // Follow tells a task all of its sources, since Link finds only those whose rows stay on this cluster node. A join gets
@@ -134,6 +136,7 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task, side int) *upst
 	throughTotals := t.env.Replayed && side == operator.Right && t.work.Shortcuts().RightIsTable
 	found, leading := newUpstream(), map[*Task][]*relay.Relay{}
 	found.Undated, found.Redated = true, followed.Redated
+	found.Consulted = followed.Consulted
 	var visit func(at *Task)
 	visit = func(at *Task) {
 		inputs := at.inputsOf(operator.Left)
@@ -175,7 +178,7 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task, side int) *upst
 func (u *upstream) equal(other *upstream) bool {
 	same := func(a, b hop) bool { return a.task == b.task && slices.Equal(a.relays, b.relays) }
 	return slices.EqualFunc(u.hops, other.hops, same) && slices.Equal(u.Sources, other.Sources) && slices.Equal(u.Finite, other.Finite) &&
-		u.Undated == other.Undated && u.Arrivals == other.Arrivals && u.Redated == other.Redated
+		u.Undated == other.Undated && u.Arrivals == other.Arrivals && u.Redated == other.Redated && u.Consulted == other.Consulted
 }
 
 func (u *upstream) add(s Source) {

@@ -13,7 +13,7 @@ type Progress interface {
 	Started() bool
 	Confirmed() int64
 	ChecksBacklog() bool
-	InSnapshot() bool
+	LatestSnapshot() (number uint64, pending bool)
 	Resume(latest int64)
 }
 

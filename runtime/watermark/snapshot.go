@@ -16,10 +16,10 @@ func (s *Source) Snapshot(rewind uint64, complete bool) {
 	})
 }
 
-// InSnapshot reports whether a total would cover only a part of the rows that the system of the source holds.
-func (s *Source) InSnapshot() (in bool) {
-	s.update(func() { in = s.snapshot != 0 && s.incomplete == s.snapshot })
-	return in
+// LatestSnapshot returns the number of that snapshot, or 0 without any, and whether the snapshot is not complete yet.
+func (s *Source) LatestSnapshot() (number uint64, pending bool) {
+	s.update(func() { number, pending = s.snapshot, s.snapshot != 0 && s.incomplete == s.snapshot })
+	return number, pending
 }
 
 // ExpectSnapshot tells the number of the snapshot that the graph asks of the source; 0 for none.
@@ -29,13 +29,13 @@ func (m *Remote) ExpectSnapshot(number uint64) {
 	m.snapshot = number
 }
 
-// InSnapshot is true until an answer has shown that the expected snapshot is complete, or that the node tells of no snapshots.
-func (m *Remote) InSnapshot() bool {
+// LatestSnapshot is the expected snapshot. It is pending until an answer has shown its end, or that the node tells of no snapshots.
+func (m *Remote) LatestSnapshot() (number uint64, pending bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	in := m.snapshot != 0 && (m.told.Run == 0 || m.told.Snapshot != 0 && m.told.Snapshot <= m.snapshot)
-	if in {
+	pending = m.snapshot != 0 && (m.told.Run == 0 || m.told.Snapshot != 0 && m.told.Snapshot <= m.snapshot)
+	if pending {
 		m.read()
 	}
-	return in
+	return m.snapshot, pending
 }

@@ -10,14 +10,18 @@ import (
 
 func TestARemoteSnapshotLastsUntilAnAnswerShowsItsEnd(t *testing.T) {
 	source, remote := New(&clock.Wall{}, false), NewRemote("i", func() {})
+	pending := func() bool {
+		_, is := remote.LatestSnapshot()
+		return is
+	}
 	ask := func() bool {
 		question := remote.Question()
 		remote.Hear(1, question, new(source.Answer(question)))
-		return remote.InSnapshot()
+		return pending()
 	}
-	require.False(t, remote.InSnapshot())
+	require.False(t, pending())
 	remote.ExpectSnapshot(SnapshotNumber(0))
-	require.True(t, remote.InSnapshot(), "before the first answer")
+	require.True(t, pending(), "before the first answer")
 	require.False(t, ask(), "a node of release 4 tells of no snapshot")
 	source.Snapshot(0, false)
 	require.True(t, ask())

@@ -56,6 +56,7 @@ structs:
       - {name: Delivered, type: u64, doc: "Every change that was delivered commits before this place; 0 while a stream runs, and so after a crash."}
       - {name: Interrupted, type: string, doc: Why the source waits for a REWIND; empty if it does not.}
       - {name: Published, type: "[]PublishedTable", doc: "The tables and partitions at the last look, by ascending OID."}
+      - {name: Loss, type: string, doc: The last gap behind which the source has read on; empty for none.}
   - name: OffsetSkip
     doc: Offsets that no change may get, because other rows may have had them.
     fields:

@@ -110,6 +110,7 @@ func DrawCapture(t *rapid.T, depth int) *checkpoint.Capture {
 		Published: canonicaltest.List(t, "Published", 0, max(0, min(3, depth)), func() checkpoint.PublishedTable {
 			return *DrawPublishedTable(t, depth-1)
 		}),
+		Loss: canonicaltest.Text().Draw(t, "Loss"),
 	}
 }
 

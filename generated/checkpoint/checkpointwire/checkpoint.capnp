@@ -99,6 +99,8 @@ struct Capture {
   # Why the source waits for a REWIND; empty if it does not.
   published @15 :List(PublishedTable);
   # The tables and partitions at the last look, by ascending OID.
+  loss @16 :Text;
+  # The last gap behind which the source has read on; empty for none.
 }
 
 struct OffsetSkip {

@@ -333,6 +333,7 @@ func TestAFileThatChangesWhileItIsOpenIsAGap(t *testing.T) {
 	for _, system := range stores {
 		t.Run(system, func(t *testing.T) {
 			r := newReading(t, system)
+			r.plan.SkipsChanged = system == stores[0] // which skips only what was finished
 			r.graph.Outcome = func(record string, _ int) (<-chan struct{}, error) {
 				return map[bool]chan struct{}{true: make(chan struct{})}[record == "old"], nil
 			}

@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"context"
+	"math"
 	"slices"
 
 	"github.com/go-json-experiment/json"
@@ -78,7 +79,13 @@ func (s *session) followRenames(t *relation, now *definition) error {
 	})
 	for _, field := range lost {
 		at := slices.IndexFunc(t.columns, func(c pgconn.FieldDescription) bool { return names.same(field, c.Name) })
+		if at < 0 {
+			at = now.placeIn(t.columns, field)
+		}
 		switch {
+		case at < 0 && now.column(field) != nil && slices.ContainsFunc(t.columns, func(c pgconn.FieldDescription) bool { return now.column(c.Name) == nil }):
+			s.config.Notices.Warn("column "+field, "earlier changes of table '"+t.name+"' have other columns than '"+field+"', so that field is null in them; "+
+				"if the column had another name then, REWIND INGESTOR reads the rows again")
 		case at < 0 || s.fields.names(t.columns[at].Name):
 		case now.column(field) != nil:
 			t.columns[at].Name = field
@@ -90,6 +97,34 @@ func (s *session) followRenames(t *relation, now *definition) error {
 		}
 	}
 	return nil
+}
+
+// placeIn finds a column in an earlier description of its table, where it had a name that no look at the catalogue has seen.
+// Columns keep their order, and new columns come last. It returns -1 unless the neighbours leave no doubt.
+func (d *definition) placeIn(described []pgconn.FieldDescription, name string) int {
+	column := d.column(name)
+	if column == nil || column.generated {
+		return -1
+	}
+	// Between the nearest neighbours that have kept their names, the description has the columns from first to end.
+	first, end := 0, len(described)
+	below, above := uint32(0), uint32(math.MaxUint32)
+	for i, c := range described {
+		switch known := d.column(c.Name); {
+		case known == nil:
+		case known.number < column.number:
+			first, below = i+1, known.number
+		case i < end:
+			end, above = i, known.number
+		}
+	}
+	between := slices.DeleteFunc(slices.Clone(d.columns), func(c definedColumn) bool { return c.generated || c.number <= below || c.number >= above })
+	rank := slices.Index(between, *column)
+	sure := int(column.number-below) == rank+1 || end < len(described) && end-first == len(between)
+	if !sure || first+rank >= end || described[first+rank].DataTypeOID != column.DataTypeOID {
+		return -1
+	}
+	return first + rank
 }
 
 // prepareRelation finds the kinds and the key of a table of the stream, and compares it with the codec.

@@ -126,7 +126,7 @@ func (s *session) missing(now server, found slot) string {
 	case at.Timeline > now.timeline || read > found.flushed:
 		return goneBack
 	case at.Timeline < now.timeline && read > now.fork:
-		return "the server's timeline has forked before changes that were delivered"
+		return "the server's timeline has forked before the position that was read"
 	}
 	return ""
 }
@@ -140,7 +140,7 @@ func (s *session) goOn(now server, found slot) {
 	at := s.bookmark.current()
 	if now.fork != 0 && at.Delivered == 0 {
 		s.bookmark.skip(now.fork, highest(&at)+mostUnsettled)
-		s.config.Notices.Gap(0, "the database has failed over while the ingestor was down; "+
+		s.lose("the database has failed over while the ingestor was down; " +
 			"if the new primary lacks the last commits of the former primary, sinks and state may still have their rows")
 	}
 	if slices.ContainsFunc(at.Tables, undone) && highest(&at) > at.First && (at.Delivered == 0 || s.bookmark.committed < highest(&at)) {
@@ -173,6 +173,12 @@ func (s *session) confirm(ask bool) error {
 		return s.stream.confirm(0, ask)
 	}
 	return s.stream.confirm(s.bookmark.confirmed.Load(), ask)
+}
+
+// lose reports a gap behind which the source reads on. Its effect outlasts a restart, so DESCRIBE shows it until a REWIND.
+func (s *source) lose(text string) {
+	s.config.Notices.Gap(0, text)
+	s.bookmark.change(func(at *checkpoint.Capture) { at.Loss = text })
 }
 
 // interrupted reports a gap that only a REWIND gets over.

@@ -85,4 +85,8 @@ func (r *rig) failoverSlot() {
 	knows := number([]byte(r.sql("SHOW server_version_num")[0])) >= 170000
 	require.Equal(r.t, knows, r.sql("SELECT to_jsonb(s) ->> 'failover' FROM pg_replication_slots s WHERE slot_name = '%'")[0] == "true")
 	require.Equal(r.t, knows, r.shows("standby slots") != "")
+	if knows {
+		defer r.set("synchronized_standby_slots", "standby", false)()
+		r.await("the warning", func() bool { return r.shows("standby down") != "" })
+	}
 }

@@ -29,7 +29,7 @@ const tablesQuery = `WITH RECURSIVE tree (oid, root, member, attrs, line) AS (
 	FROM pg_publication p, pg_get_publication_tables(p.pubname::text) t,
 		LATERAL (SELECT t.relid || ARRAY(SELECT a.relid::oid FROM pg_partition_ancestors(t.relid) a)) line (oids) WHERE p.pubname = $1
 	UNION ALL SELECT c.oid, root, member, attrs, line || c.oid
-	FROM tree JOIN pg_inherits i ON i.inhparent = tree.oid JOIN pg_class c ON c.oid = i.inhrelid AND c.relispartition
+	FROM tree JOIN pg_inherits i ON i.inhparent = tree.oid AND NOT i.inhdetachpending JOIN pg_class c ON c.oid = i.inhrelid AND c.relispartition
 ) SELECT DISTINCT ON (t.oid) t.oid, n.nspname, l.relname, t.member, nullif(t.root, t.oid), CASE WHEN t.root <> t.oid THEN l.relfilenode END,
 	(SELECT i.xmin FROM pg_inherits i WHERE i.inhrelid = t.oid AND l.relispartition),
 	l.relfilenode IN (0, t.oid) AND (
@@ -127,13 +127,15 @@ func (s *session) reportLosses(before, now []checkpoint.PublishedTable) {
 			loss = "was detached"
 		case is.File != was.File && is.Root == was.Root && s.truncates:
 			loss = "was truncated, unless a command such as VACUUM FULL has only rewritten it"
+		case is.Name != was.Name && is.Root == 0:
+			loss = "was renamed to '" + is.Name + "', which metadata.table and the publication follow"
 		}
 		if loss != "" {
 			losses = append(losses, "table '"+was.Name+"' "+loss)
 		}
 		for _, column := range was.Columns {
-			if is != nil && is.Root == 0 && s.fields.names(column.Name) && !columnNames(is.Columns).named(column.Name) {
-				s.config.Notices.Warn("column "+column.Name, "table '"+is.Name+"' has lost the column '"+column.Name+"', so that field is null in its further changes")
+			if is != nil && is.Root == 0 && s.fields.names(column.Name) && !columnNames(is.Columns).has(column.Name, column.Number) {
+				s.config.Notices.Warn("column "+column.Name, "table '"+is.Name+"' has lost the column '"+column.Name+"', so further changes lack that column, and earlier rows keep its values")
 			}
 		}
 	}
@@ -142,7 +144,7 @@ func (s *session) reportLosses(before, now []checkpoint.PublishedTable) {
 		losses = append(losses[:mostNamed], fmt.Sprintf("%d more tables are affected", len(losses)-mostNamed))
 	}
 	if len(losses) > 0 {
-		s.config.Notices.Gap(0, strings.Join(losses, "; ")+"; no delete is delivered for the rows that are gone")
+		s.lose(strings.Join(losses, "; ") + "; no delete is delivered for any rows that are gone")
 	}
 }
 
@@ -151,7 +153,7 @@ func (s *session) review(tables []listed) {
 	var empty, unfilled, deferrable, partitions string
 	for _, field := range s.fields.list {
 		if field.Optional && !slices.ContainsFunc(tables, func(t listed) bool { return columnNames(t.Columns).named(field.Name) }) {
-			unfilled = "no table has a published column '" + field.Name + "', so that field is always null; generated columns are not published by default"
+			unfilled = "no table has a published column '" + field.Name + "' for the field of that name; the column may be renamed, dropped, or generated"
 		}
 	}
 	for _, t := range slices.Backward(tables) {

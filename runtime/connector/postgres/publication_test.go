@@ -1,11 +1,12 @@
 package postgres
 
 import (
+	"fmt"
 	"testing"
 
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/stretchr/testify/require"
 
-	"github.com/jackc/pgx/v5/pgconn"
 	"nervix/generated/revision"
 	"nervix/runtime/connector/postgres/postgrestest"
 )
@@ -48,6 +49,9 @@ func (r *rig) attached() {
 	r.expect(`snapshot {"id":1,"v":1}`, `insert {"id":11,"v":1}`, `snapshot {"id":21,"v":2}`, `snapshot {"id":31,"v":3}`, `snapshot {"id":32,"v":3}`)
 	require.Equal(r.t, r.name+"p", r.changes(false)[2].Topic)
 	require.Empty(r.t, r.heard.Gaps())
+
+	r.meanwhile("ALTER TABLE %p DETACH PARTITION %p0; UPDATE %p0 SET v = 4; ALTER TABLE %p ATTACH PARTITION %p0 FOR VALUES FROM (0) TO (5)")
+	require.Equal(r.t, `[snapshot {"id":1,"v":4}]`, fmt.Sprint(r.changes(false)[5:]))
 }
 
 func (r *rig) setLogged() {
@@ -66,7 +70,8 @@ func (r *rig) losses() {
 		{"DROP TABLE %p0", "table '%p0' was dropped"},
 		{"ALTER PUBLICATION % DROP TABLE %; ALTER PUBLICATION % ADD TABLE %", "table '%' was out of the publication"},
 		{"CREATE TABLE %new (LIKE %); DROP TABLE %; ALTER TABLE %new RENAME TO %", "table '%' was dropped"},
-		{"ALTER PUBLICATION % DROP TABLE %p", "table '%p' was dropped, or is no longer published"},
+		{"ALTER TABLE %p RENAME TO %q", "table '%p' was renamed to '%q'"},
+		{"ALTER PUBLICATION % DROP TABLE %q", "table '%q' was dropped, or is no longer published"},
 	} {
 		r.stop()
 		r.plan.WithoutSnapshot = i > 2
@@ -74,6 +79,8 @@ func (r *rig) losses() {
 		require.Len(r.t, r.gapTexts(), i+1)
 		require.Contains(r.t, r.gapTexts()[i], c[1])
 	}
+	r.meanwhile("")
+	require.Contains(r.t, r.shows("earlier gap"), "no longer published")
 }
 
 // reads gives the codec optional fields that take any value.
@@ -93,6 +100,7 @@ func (r *rig) renamed() {
 	r.awaitProblem("table '%' has had its column 'v' renamed to 'w'")
 	require.Len(r.t, r.changes(true), 1)
 	r.meanwhile("ALTER TABLE % RENAME w TO v")
+	r.meanwhile("ALTER TABLE % RENAME v TO unseen; UPDATE % SET id = 1 WHERE id = 1; ALTER TABLE % RENAME unseen TO v")
 
 	r.stop()
 	r.sql("ALTER TABLE % RENAME v TO x; INSERT INTO % VALUES (3, 3)")
@@ -101,7 +109,7 @@ func (r *rig) renamed() {
 	r.stop()
 	r.reads("v", "x") // the other table still has the former name
 	r.start()
-	r.expect(`insert {"id":1,"v":1}`, `insert {"id":2,"v":2}`, `insert {"id":3,"x":3}`)
+	r.expect(`insert {"id":1,"v":1}`, `insert {"id":2,"v":2}`, `update {"id":1,"v":1}`, `insert {"id":3,"x":3}`)
 }
 
 func (r *rig) renamedBehindBacklog() {
@@ -128,6 +136,11 @@ func (r *rig) reviewed() {
 	r.meanwhile("ALTER TABLE % DROP v, ADD w int; INSERT INTO % (id, w) VALUES (2, 2)")
 	r.expect(`snapshot {"id":1,"v":1}`, `insert {"id":2,"w":2}`)
 	require.Contains(r.t, r.shows("column v"), "has lost the column 'v'")
+
+	// A new column is not mistaken for the dropped column in its place.
+	r.meanwhile("INSERT INTO % (id, w) VALUES (3, 3); ALTER TABLE % DROP w, ADD v int")
+	require.Equal(r.t, `insert {"id":3,"w":3}`, r.changes(false)[2].String())
+	require.Contains(r.t, r.shows("column v"), "have other columns")
 }
 
 func (r *rig) badByte() {

@@ -365,6 +365,11 @@ func (r *rig) linger(records int) {
 	r.await("the records", func() bool { return len(r.changes(false)) == records })
 }
 
+func (r *rig) holdsTotals() bool {
+	_, pending := r.config.Progress.LatestSnapshot()
+	return pending
+}
+
 // use lets the next source read another server.
 func (r *rig) use(db *tabletest.Database) { r.db, r.addr, r.decide = db, db.URL(db.Address), nil }
 

@@ -86,7 +86,7 @@ func (s *session) run(ctx context.Context) error {
 	s.inFlight, s.backoff = connector.NewInFlight(s.config.Delivery, s.config.Limit), connector.NewBackoff(s.config.Delivery.Retry)
 	s.prepare = func(t *relation) error { return s.prepareRelation(running, t) }
 	s.truncated = func(t *relation) {
-		s.config.Notices.Gap(0, "table '"+t.name+"' was truncated, and no delete is delivered for its rows")
+		s.lose("table '" + t.name + "' was truncated, and no delete is delivered for its rows")
 	}
 	end(s.read(running))
 	_ = s.collect(true) // what has not succeeded comes again

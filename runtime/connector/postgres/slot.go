@@ -34,6 +34,9 @@ func (s *session) start(ctx context.Context) (err error) {
 		if s.bookmark, err = loadBookmark(limit, s.config.Offsets, s.config.Raised); err != nil {
 			return err
 		}
+		if s.resumes() && !s.rewinds() {
+			s.config.Notices.Show("earlier gap", s.bookmark.current().Loss)
+		}
 		// Totals need not wait for a database that is down.
 		if at := s.bookmark.current(); s.resumes() && !s.rewinds() && at.Publication == s.plan.Publication && !at.Loading {
 			s.loaded()
@@ -191,7 +194,9 @@ const slotQuery = `SELECT s.slot_name, s.plugin = 'pgoutput' AND s.database = cu
 	(SELECT application_name = $2 FROM pg_stat_get_activity(s.active_pid) WHERE s.active_pid IS NOT NULL), s.confirmed_flush_lsn, s.restart_lsn,
 	pg_current_wal_flush_lsn(), current_setting('max_slot_wal_keep_size'), current_setting('synchronous_standby_names'),
 	EXISTS (SELECT FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT temporary), to_jsonb(s) ->> 'failover',
-	current_setting('synchronized_standby_slots', true) = ''
+	current_setting('synchronized_standby_slots', true) = '',
+	(SELECT min(slot_name::text) FROM pg_replication_slots WHERE NOT active
+		AND slot_name = ANY (regexp_split_to_array(current_setting('synchronized_standby_slots', true), '[", ]+')))
 FROM (SELECT) one LEFT JOIN pg_replication_slots s ON s.slot_name = $1`
 
 // readSlot also tells what the slot costs the database.
@@ -226,6 +231,8 @@ func (s *session) readSlot(ctx context.Context) (slot, error) {
 		"stop the domain, and run ALTER_REPLICATION_SLOT "+quote(s.plan.Slot)+" (FAILOVER) on a connection with replication=database")
 	warn("standby slots", standbys && failover == "true" && string(row[12]) == "t",
 		"synchronized_standby_slots is empty, so the ingestor can deliver changes that a failover of the database loses; name the slots of the standbys")
+	warn("standby down", failover == "true" && row[13] != nil,
+		"the server holds all changes back until the standby of slot '"+string(row[13])+"' returns, or leaves synchronized_standby_slots")
 	return found, nil
 }
 

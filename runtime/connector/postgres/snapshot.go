@@ -81,7 +81,7 @@ func (s *session) planSnapshot(ctx context.Context, tables []listed) (cursors []
 		switch cursor := findCursor(before.Tables, t.OID); {
 		case t.Root != 0:
 		case cursor != nil:
-			begun[t.OID] = cursor.Member != t.Member
+			begun[t.OID] = cursor.Member != t.Member || s.attachedAgain(t)
 		default:
 			begun[t.OID] = !t.created || s.published(t.OID).Root != 0 ||
 				!slices.ContainsFunc(before.Tables, func(other checkpoint.CapturedTable) bool { return other.Member == t.Member })
@@ -92,7 +92,7 @@ func (s *session) planSnapshot(ctx context.Context, tables []listed) (cursors []
 		cursor := findCursor(before.Tables, t.OID)
 		if t.Root != 0 {
 			// The offsets of release 4 list no partitions, so none of them is known to be new.
-			begun[t.OID] = !t.created && len(before.Published) > 0 && s.published(t.OID).Root != t.Root
+			begun[t.OID] = !t.created && len(before.Published) > 0 && s.published(t.OID).Root != t.Root || s.attachedAgain(t)
 			if begun[t.Root] || !begun[t.OID] && (cursor == nil || cursor.Done) {
 				continue
 			}
@@ -109,6 +109,12 @@ func (s *session) planSnapshot(ctx context.Context, tables []listed) (cursors []
 	}
 	s.snapshot.open = slices.DeleteFunc(s.snapshot.open, func(c openChunk) bool { return begun[c.cursor.OID] || findCursor(cursors, c.cursor.OID) == nil })
 	return cursors, nil
+}
+
+// attachedAgain reports whether a partition was detached since the last look, so that the stream may lack some of its changes.
+func (s *session) attachedAgain(t listed) bool {
+	was := s.published(t.OID).Attached
+	return was != 0 && t.Attached != 0 && was != t.Attached
 }
 
 // loaded lets the totals downstream emit.

@@ -138,12 +138,12 @@ func (r *rig) readsAhead() {
 	r.await("the last chunk", func() bool {
 		return slices.ContainsFunc(r.changes(false), func(c change) bool { return strings.HasPrefix(c.payload, `{"id":30,`) })
 	})
-	require.True(r.t, r.config.Progress.InSnapshot())
+	require.True(r.t, r.holdsTotals())
 	r.crash()
 	r.chunkRows, r.decide = 7, nil
 	r.start()
 	r.agree("%")
-	require.False(r.t, r.config.Progress.InSnapshot())
+	require.False(r.t, r.holdsTotals())
 	require.Len(r.t, slices.DeleteFunc(r.changes(false), func(c change) bool { return c.does() != "insert" }), 30, "the judge: each insert counts once")
 	require.Contains(r.t, r.shows("repeated rows"), "without LATEST BY")
 }

@@ -16,6 +16,7 @@ var _ interface {
 	operator.Joining
 	operator.Concluding
 	operator.Following
+	operator.Delaying
 } = (*join)(nil)
 
 // Kind is the operator.Kind of a join.

@@ -283,6 +283,12 @@ func (j *join) StoresResults() bool {
 	return j.taken || j.host.Branches() != nil && j.rows[left].Len() > 0
 }
 
+// Delays tells of the rows that wait for a LATEST table to catch up. The other joins may keep a row for days.
+func (j *join) Delays(arrived int64) bool {
+	id, at := j.waiting[left].First(j.rows[left])
+	return j.plan.Match == revision.JoinMatchLatest && id != 0 && at <= arrived
+}
+
 // Earliest is that of the left rows, because results have their times.
 func (j *join) Earliest() int64 {
 	id, at := j.waiting[left].First(j.rows[left])

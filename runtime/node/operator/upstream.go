@@ -41,6 +41,8 @@ type Upstream struct {
 	Arrivals bool
 	// Redated tells that a step on the way gives its rows new times.
 	Redated bool
+	// Consulted tells that other rows look the results of the step up, in materialized state or in a join.
+	Consulted bool
 	// Send starts a barrier at the sources. The barrier follows the rows that were read before it, up to the step itself.
 	Send func(message.Barrier) *Probe
 }
@@ -60,9 +62,28 @@ func (u *Upstream) Started() bool {
 	return !slices.ContainsFunc(u.Sources, func(s watermark.Progress) bool { return !s.Started() })
 }
 
-// InSnapshot reports whether any source has yet to complete its snapshot.
-func (u *Upstream) InSnapshot() bool {
-	return slices.ContainsFunc(u.Sources, watermark.Progress.InSnapshot)
+// Snapshots returns the sum of the numbers of the sources' latest snapshots, and whether any of these is not complete.
+func (u *Upstream) Snapshots() (sum uint64, pending bool) {
+	for _, source := range u.Sources {
+		number, incomplete := source.LatestSnapshot()
+		sum, pending = sum+number, pending || incomplete
+	}
+	return sum, pending
+}
+
+// PatientBarrier returns a barrier that does not overtake the rows of a Delaying step. It is told by its Mark, which has no
+// other meaning without Aligned, so that a node of release 4 can pass the barrier on.
+func PatientBarrier() message.Barrier { return message.Barrier{Mark: watermark.None} }
+
+// IsPatient reports whether a barrier is a PatientBarrier.
+func IsPatient(b *message.Barrier) bool {
+	return !b.Aligned && b.Side == nil && b.Mark == watermark.None
+}
+
+// Delaying is a transform whose rows wait for a short time after their source has been acknowledged.
+type Delaying interface {
+	// Delays reports whether such a row still waits that arrived at a domain time or before.
+	Delays(arrived int64) bool
 }
 
 // SourceNumber returns the hash under which the time of an ingestor is stored.

@@ -74,9 +74,9 @@ func (w *processor) emitDue(ctx context.Context, now int64) {
 	case changed && w.rested > now:
 	case !changed || due > now:
 		w.notices.Warn(delaySubject, "") // the window that waited may have closed
-	case w.upstream().InSnapshot(): // a partial total would overwrite a right total in the sink
+	case w.awaitSnapshots():
 		w.notices.Show(delaySubject, "waits until the snapshot of its source is complete")
-		w.rested = clock.Add(now, w.host.DomainTime(operator.UsualProbe))
+		w.rested = clock.Add(now, w.host.DomainTime(snapshotPause))
 	case w.mayEmit():
 		w.emitChanges(ctx, now)
 	default:
@@ -100,7 +100,7 @@ func (w *processor) delay(now, late int64) {
 
 // Flush does not wait for the consumers: a drain that sets the rows of a broken sink aside would never end.
 func (w *processor) Flush(ctx context.Context) {
-	if _, changed := w.groups.NextEmission(); changed && !w.upstream().InSnapshot() {
+	if _, changed := w.groups.NextEmission(); changed && !w.inSnapshot() {
 		w.writeAhead.Change(ctx, func() {
 			now := w.host.Clock().Now()
 			w.totals.expire(now)

@@ -37,7 +37,8 @@ type processor struct {
 	// emitted is the offset in the outbox behind the last emission of changes. One that has to wait is tried again at nextTry.
 	emitted, nextTry int64
 	// No emission begins before the domain time rested.
-	rested int64
+	rested    int64
+	snapshots snapshots
 	// step is the digest of the plan with its routes, and of the START of the domain.
 	step int64
 }

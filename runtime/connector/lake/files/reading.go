@@ -106,11 +106,7 @@ func (s *source) lose(ctx context.Context, f *openFile) error {
 			return failure.Safe(errors.New("file '" + f.Name + "' was partly read, and the location is empty now; mount the folder again, or put any file into it to go on without the rest"))
 		}
 	}
-	sequel := "read from its beginning"
-	if s.plan.SkipsChanged {
-		sequel = "skipped"
-	}
-	s.abandon(f, "was changed or removed before it was read to its end; a new version is "+sequel)
+	s.abandon(f, "was changed or removed before it was read to its end; a new version is read from its beginning")
 	return nil
 }
 

@@ -24,6 +24,10 @@ func (s *source) siftVersions(files []storage.Object) []storage.Object {
 		if !known {
 			return false
 		}
+		if _, finished := s.tracker.finished[version]; s.plan.SkipsChanged && !finished {
+			// Only a finished version stands for the file. If all its records are on their way, a later listing decides.
+			return slices.ContainsFunc(s.tracker.open, func(f *openFile) bool { return f.digest == version && f.ended && !f.lost })
+		}
 		example = object.Name
 		if len(s.repeated) < mostFiles {
 			s.repeated[name] = true

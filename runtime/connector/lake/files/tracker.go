@@ -261,7 +261,7 @@ func (t *fileTracker) settle(records int64) {
 		}
 		t.open, t.changed = t.open[1:], true
 		t.closed++
-		if !f.lost || t.byName {
+		if !f.lost {
 			t.finished[f.digest] = sighting{name: nameHash(f.Name)}
 			t.note(f.digest, 0)
 		}
