@@ -99,9 +99,6 @@ func (c *codecCheck) nested(wire *model.WireJSONSchema) {
 
 // VisitWireText checks the separator, the encodings and the single field of TEXT.
 func (c *codecCheck) VisitWireText(m *model.WireText) Contract {
-	if m.Format == model.TextFormatParquet {
-		c.released("wire", "a PARQUET codec")
-	}
 	if m.Separator != nil {
 		if _, valid := csv.SeparatorOf(*m.Separator); !valid {
 			c.report.Add("wire.separator", &failure.OutOfRange{Subject: "SEPARATOR", Requirement: `must be one character of ASCII but a quote or a line end, or '\t'`})
