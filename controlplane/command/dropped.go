@@ -15,7 +15,7 @@ func (r router) VisitResetDropped(m *statement.ResetDropped) route {
 	return route{decision: r.s.resetDropped}
 }
 
-// resetDropped has no effect to record, because the counts are in the memory of the nodes.
+// resetDropped has no effect to record, because each node keeps its own counts.
 func (s *Service) resetDropped(ctx context.Context, e *record.Execution) (record.Effect, record.Outcome, error) {
 	view := s.View()
 	_, err := view.Domain(e.Domain)

@@ -22,7 +22,7 @@ func TestFormsThatTheLastReleaseCannotPlanWaitForTheRaise(t *testing.T) {
 		"CREATE EMITTER e FROM a TO POSTGRES db INSERT TO TABLE t VALUES {'x' = x} ON CONFLICT ('x') DO UPDATE OR DELETE WHEN x < 0;",
 		"CREATE WINDOW PROCESSOR w FROM a WIDTH 1m ALIGNED TIMESTAMP AT END INTO w SET n = count(*);",
 	}
-	for _, text := range later {
+	for _, text := range append(later, "RESET DROPPED ROWS;") {
 		_, err := n.run("s", "d", text)
 		require.ErrorIs(t, err, failure.CodeReleasePending, text)
 	}

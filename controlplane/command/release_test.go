@@ -57,6 +57,7 @@ func TestWhatTheLastReleaseHasWorksBeforeTheRaise(t *testing.T) {
 		"CREATE JUNCTION j FROM rows USING MATERIALIZED STATE rows DEFAULT {n = 0} INTO j SET x = relay_state.rows.n;",
 		"CREATE JOIN joined FROM rows WITH others ON n = right.n MATCH LATEST ON MISSING DROP INTO joined;",
 		"CREATE WINDOW PROCESSOR newest FROM rows WIDTH ALL LATEST BY n EMIT EACH 1s INTO newest SET x = count(*);",
+		"CREATE SCHEMA filed (id I64);", "CREATE CODEC c FROM PARQUET TO SCHEMA filed;",
 		"CREATE WINDOW PROCESSOR daily FROM rows WIDTH DAY INTO daily SET x = corr(n, m);",
 	} {
 		n.must("s", "d", text)

@@ -76,6 +76,29 @@ func TestASinkThatIsDownGetsTwoVersions(t *testing.T) {
 	})
 }
 
+func TestATotalThatWaitsLongForASnapshotWarns(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := startProcess(t, dated(runningSum(0)), nil)
+		snapshot := func(complete bool) {
+			for _, task := range p.host.Domain("shop").Snapshot().Tasks {
+				task.Progress().Snapshot(0, complete)
+			}
+		}
+		snapshot(false)
+		p.deliver(amounts(0, 0, 1, 2)...)
+		time.Sleep(30 * time.Second)
+		require.Empty(t, p.host.Troubles("shop"))
+		time.Sleep(time.Minute)
+		require.Len(t, p.host.Troubles("shop"), 1)
+		require.Contains(t, p.host.Troubles("shop")[0].Text, "snapshot")
+		require.Empty(t, p.published())
+		snapshot(true)
+		time.Sleep(10 * time.Second)
+		require.Empty(t, p.host.Troubles("shop"))
+		require.Equal(t, []string{sumText("a", 3)}, p.published())
+	})
+}
+
 func TestVersionsGrowWhenTheClockIsSetBack(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		plan := runningSum(0)

@@ -17,8 +17,7 @@ import (
 // The source may go on only where the history of the server continues the history that was read.
 
 const (
-	otherServer = "the server is a different one"
-	goneBack    = "the server has gone back to an earlier state"
+	goneBack = "the server has gone back to an earlier state"
 
 	// mostUnsettled is more records than memory lets be delivered without being settled.
 	mostUnsettled = 1 << 28
@@ -64,7 +63,7 @@ func (s *session) locate(ctx context.Context, conn *pgconn.PgConn, found slot) e
 	at, gap := s.bookmark.current(), s.missing(now, found)
 	switch {
 	case s.rewinds():
-	case gap != "" && s.resumes() && gap != otherServer: // behind a wrong address, the right server still has every change
+	case gap != "" && s.resumes() && at.System == now.system: // behind a wrong address, the right server still has every change
 		return s.interruptForGood(ctx, gap)
 	case gap != "":
 		return s.interrupted(gap)
@@ -112,7 +111,7 @@ func (s *session) missing(now server, found slot) string {
 	read := max(markOf(&at).end(), at.Delivered)
 	switch {
 	case s.resumes() && at.System != now.system:
-		return otherServer
+		return "the server is a different one"
 	case found.invalid:
 		return "the server has invalidated the slot"
 	case !s.resumes():

@@ -82,8 +82,8 @@ func (d *database) judge(ctx context.Context, err error, alone bool) error {
 	if !answered || !mayBeOfValues(e) {
 		return d.trouble(err)
 	}
-	if e.Code == "428C9" && e.Where == "" && strings.Contains(e.Hint, "OVERRIDING SYSTEM VALUE") {
-		return fmt.Errorf("%w; leave the identity column out of VALUES, or copy its values with %s in the client", d.trouble(err), replicaSetting)
+	if e.Code == "428C9" && e.Where == "" && !d.replica {
+		return fmt.Errorf("%w; leave the generated column out of VALUES, or copy an identity column with %s in the client", d.trouble(err), replicaSetting)
 	}
 	facts := "SQLSTATE " + e.Code
 	if reason(e) == "" {

@@ -71,12 +71,11 @@ func (w *processor) orEmission(at int64, pending bool) (int64, bool) {
 func (w *processor) emitDue(ctx context.Context, now int64) {
 	due, changed := w.nextEmission()
 	switch {
-	case changed && w.rested > now:
+	case changed && w.rested > now: // the notice of the wait stays
 	case !changed || due > now:
 		w.notices.Warn(delaySubject, "") // the window that waited may have closed
 	case w.awaitSnapshots():
-		w.notices.Show(delaySubject, "waits until the snapshot of its source is complete")
-		w.rested = clock.Add(now, w.host.DomainTime(snapshotPause))
+		w.delayForSnapshot(now)
 	case w.mayEmit():
 		w.emitChanges(ctx, now)
 	default:

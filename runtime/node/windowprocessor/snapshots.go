@@ -3,6 +3,7 @@ package windowprocessor
 import (
 	"time"
 
+	"nervix/runtime/clock"
 	"nervix/runtime/node/operator"
 )
 
@@ -41,4 +42,16 @@ func (w *processor) awaitSnapshots() bool {
 		*s = snapshots{sum, from, from.Send(operator.PatientBarrier())}
 	}
 	return !s.barrier.Arrived
+}
+
+// delayForSnapshot puts off an emission. A long wait shows in the status, because the totals in the sink go stale meanwhile.
+func (w *processor) delayForSnapshot(now int64) {
+	const waits = "waits until the snapshot of its source is complete"
+	due, _ := w.groups.NextEmission()
+	if clock.Sub(now, due) < w.host.DomainTime(longDelay) {
+		w.notices.Show(delaySubject, waits)
+	} else {
+		w.notices.Warn(delaySubject, "its totals are more than a minute late, because the step "+waits+"; DESCRIBE INGESTOR shows the progress")
+	}
+	w.rested = clock.Add(now, w.host.DomainTime(snapshotPause))
 }
